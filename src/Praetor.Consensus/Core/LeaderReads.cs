@@ -57,7 +57,7 @@ internal sealed class LeaderReads(RaftCore core)
     }
 
     /// <summary>
-    /// Confirms the reads whose round a majority has reached. It is called when a follower has responded.
+    /// Confirms the reads whose round a majority has reached, after a response or a configuration change.
     /// </summary>
     public void ConfirmWaiting(IReadOnlyDictionary<ServerId, Progress> followers)
     {

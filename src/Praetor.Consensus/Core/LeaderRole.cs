@@ -313,6 +313,9 @@ internal sealed class LeaderRole : RoleState
         Append(LogEntryType.Configuration, ConfigurationCodec.Encode(after), default);
         _core.Effects.Accepted.Add((request, _core.Log.Last, _core.Term));
         FollowConfiguration();
+
+        // If the last other voter was removed, no heartbeat reply will confirm the waiting reads.
+        _reads.ConfirmWaiting(_followers);
         AdvanceCommit();
     }
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Storage;
@@ -32,7 +33,7 @@ internal static class GroupRecovery
         ApplyAll(disk, machine);
         var mark = new SnapshotMark(tail.Last, tail.LastTerm, group, tail.Last);
         using (var state = machine.Snapshot())
-        using (var writer = disk.Snapshots.Create(mark, now))
+        using (var writer = disk.Snapshots.Create(mark, ChooseSnapshotTime(disk, now)))
         {
             await state.WriteAsync(writer.State, cancellationToken);
             await writer.CompleteAsync();
@@ -42,6 +43,17 @@ internal static class GroupRecovery
         write.Operations.Add(new LogOperation.Reset(mark.Index, mark.Term));
         await disk.Log.WriteAsync([write]);
     }
+
+    /// <summary>
+    /// Of two snapshots with the same term and index, the one with the later time in its ID is used. The new snapshot
+    /// must be that one, even if the clock has been set back.
+    /// </summary>
+    private static DateTimeOffset ChooseSnapshotTime(RaftDisk disk, DateTimeOffset now) =>
+        disk.Snapshots.List() is [var newest, ..]
+        && long.TryParse(newest.Id.Split('-')[^1], CultureInfo.InvariantCulture, out var milliseconds)
+        && milliseconds >= now.ToUnixTimeMilliseconds()
+            ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds + 1)
+            : now;
 
     private static void ApplyAll(RaftDisk disk, IStateMachine machine)
     {

@@ -119,7 +119,7 @@ internal static class PeersFile
         }
 
         var isNonVoter =
-            entry.TryGetProperty("non_voter", out var nonVoter)
+            FindProperty(entry, "non_voter") is { } nonVoter
             && nonVoter.ValueKind switch
             {
                 JsonValueKind.True => true,
@@ -135,7 +135,7 @@ internal static class PeersFile
 
     private static string ReadText(JsonElement entry, int number, string key)
     {
-        if (!entry.TryGetProperty(key, out var value))
+        if (FindProperty(entry, key) is not { } value)
         {
             throw new FormatException($"entry {number} has no \"{key}\"");
         }
@@ -144,6 +144,14 @@ internal static class PeersFile
             ? text
             : throw new FormatException($"\"{key}\" of entry {number} must be a non-empty string");
     }
+
+    /// <summary>Ignores the case of the key, as Consul does.</summary>
+    private static JsonElement? FindProperty(JsonElement entry, string key) =>
+        entry
+            .EnumerateObject()
+            .Where(it => it.Name.Equals(key, StringComparison.OrdinalIgnoreCase))
+            .Select(static it => (JsonElement?)it.Value)
+            .LastOrDefault();
 
     private static void Check(ServerConfiguration group)
     {

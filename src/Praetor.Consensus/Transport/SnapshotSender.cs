@@ -41,9 +41,8 @@ internal sealed partial class SnapshotSender(
         var isInstalled = false;
         try
         {
-            newest = snapshots.List() is [var first, ..] ? first : null;
-            isInstalled =
-                newest is not null && address is not null && await ShipAsync(send, address, group, newest, stopping);
+            newest = snapshots.List() is [var first, ..] ? first : throw new StorageException("no snapshots found");
+            isInstalled = address is not null && await ShipAsync(send, address, group, newest, stopping);
         }
         catch (Exception broken)
             when (broken is IOException or WireFormatException or StorageException

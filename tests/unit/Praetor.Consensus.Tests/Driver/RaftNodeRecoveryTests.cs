@@ -140,6 +140,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     [InlineData("""["127.0.0.1:8300"]""", "entry 1 is not an object")]
     [InlineData("""[{"id": "one", "address": "a:1"}, {"address": "b:1"}]""", "entry 2 has no \"id\"")]
     [InlineData("""[{"id": "one", "adress": "a:1"}]""", "entry 1 has no \"address\"")]
+    [InlineData("""[{"ID": "one", "Address": "a:1"}, {"ID": "two"}]""", "entry 2 has no \"address\"")]
     [InlineData("""[{"id": 1, "address": "a:1"}]""", "\"id\" of entry 1 must be a non-empty string")]
     [InlineData("""[{"id": "one", "address": ""}]""", "\"address\" of entry 1 must be a non-empty string")]
     [InlineData(
