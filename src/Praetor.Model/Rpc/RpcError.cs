@@ -26,6 +26,8 @@ public sealed record RpcError(RpcErrorCode Code, string Text)
 
     public static RpcError CANotInitialized { get; } = new(RpcErrorCode.NotReady, WellKnownErrors.CANotInitialized);
 
+    public static RpcError RaftStopped { get; } = new(RpcErrorCode.Interrupted, "raft is already shutdown");
+
     public RpcErrorKind Kind => Code.Kind;
 
     /// <summary>Whether the request or its reply does not fit the memory of a server on its way.</summary>

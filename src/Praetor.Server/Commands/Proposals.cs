@@ -260,7 +260,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
                 "The leader rejected the write, because too many writes wait for the Raft log. Retry later, and check the disks of the servers"
             ),
             ProposeStatus.LeadershipLost => Interrupted(WellKnownErrors.LeadershipLost),
-            ProposeStatus.Stopped => Interrupted("raft is already shutdown"),
+            ProposeStatus.Stopped => RpcError.RaftStopped,
             ProposeStatus.TooLarge => RpcError.Invalid("The command is too large for the log"),
             _ => throw new InvariantException($"Unknown outcome {outcome.Status}."),
         };

@@ -17,7 +17,9 @@ internal static class LostServices
     {
         var removals = events
             .Reverse()
-            .Where(static it => it is { Kind: JournalKinds.Service, Action: "deleted" or Losses.Dismissed })
+            .Where(static it =>
+                it is { Kind: JournalKinds.Service, Action: "created" or "deleted" or Losses.Dismissed }
+            )
             .DistinctBy(static it => it.Service, NameCase.Comparer)
             .Where(static it => it.Action == "deleted")
             .Where(it => Losses.IsApplication(it.Service) && !hasInstances(it.Service))

@@ -137,6 +137,11 @@ internal sealed class OperatorHandlers(
             return RpcError.Invalid("cannot transfer leadership to itself");
         }
 
+        if (!view.Configuration.IsVoter(target))
+        {
+            return RpcError.Invalid($"cannot transfer leadership to server {request.ID}, because it is not a voter");
+        }
+
         return Reply(await raft.TransferLeadershipAsync(target, cancellationToken));
     }
 
@@ -215,7 +220,7 @@ internal sealed class OperatorHandlers(
                 "another Raft configuration change or leadership transfer is not finished yet, try again"
             ),
             GroupStatus.Rejected => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
-            GroupStatus.Stopped => new RpcError(RpcErrorCode.Interrupted, "raft is already shutdown"),
+            GroupStatus.Stopped => RpcError.RaftStopped,
             _ => throw new Foundation.InvariantException($"Unknown status {status}."),
         };
 }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
@@ -144,7 +145,7 @@ internal static class ImportRules
 
     private static string? ValidateNode(Node node) =>
         NameLength.Validate(("Node name", node.Name), ("Node address", node.Address))
-        ?? (node.ID.Length == 0 || Guid.TryParseExact(node.ID, "D", out _) ? null : "a node ID is not a UUID");
+        ?? (node.ID.Length == 0 || UuidText.IsValid(node.ID) ? null : "a node ID is not a UUID");
 
     private static string? ValidateService(string name, NodeService service) =>
         NameLength.Validate(("Service name", name), ("Service ID", service.ID), ("Service address", service.Address))

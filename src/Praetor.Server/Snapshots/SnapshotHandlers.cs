@@ -262,7 +262,7 @@ internal sealed class SnapshotHandlers(
         return status switch
         {
             GroupStatus.NotLeader => RpcError.NoLeader,
-            GroupStatus.Stopped => new RpcError(RpcErrorCode.Interrupted, "raft is already shutdown"),
+            GroupStatus.Stopped => RpcError.RaftStopped,
             _ => new RpcError(RpcErrorCode.Internal, $"Raft error when restoring snapshot: {status}"),
         };
     }

@@ -81,11 +81,17 @@ internal sealed class StateHashHandlers(
             return denial;
         }
 
-        return await hashes.WaitAsync(request.Index, cancellationToken) is { } hash
+        return await WaitForHashAsync(request.Index, cancellationToken);
+    }
+
+    private async ValueTask<RpcResult<TableHashes>> WaitForHashAsync(ulong index, CancellationToken cancellationToken)
+    {
+        return await hashes.WaitAsync(index, cancellationToken) is { } hash
             ? hash
             : new RpcError(
                 RpcErrorCode.NotReady,
-                "this server has restored a snapshot that is newer than the requested index"
+                "this server has no hash for the requested index, because another comparison has begun or a snapshot "
+                    + "was restored. Retry the comparison"
             );
     }
 
@@ -102,7 +108,7 @@ internal sealed class StateHashHandlers(
         var result = await CallDeadline.RunAsync<TableHashes>(
             async ended =>
                 server.Id == local
-                    ? await hashes.WaitAsync(index, ended) ?? new TableHashes()
+                    ? await WaitForHashAsync(index, ended)
                     : await remote.CallAsync(address, VerificationMethods.TableHashes, request, ended),
             ResponseTimeMax,
             time,

@@ -138,7 +138,7 @@ internal sealed class VersionHandlers(
         var index = new LogIndex(Math.Max(request.Index, 1));
         if (!await raft.AwaitAppliedAsync(index, new Term(request.Term), cancellationToken))
         {
-            return new RpcError(RpcErrorCode.Interrupted, "raft is already shutdown");
+            return RpcError.RaftStopped;
         }
 
         try

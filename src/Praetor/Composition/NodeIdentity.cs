@@ -70,7 +70,7 @@ internal static class NodeIdentity
         var bytes = new byte[FileLengthMax];
         var length = file.ReadAt(0, bytes);
         var text = System.Text.Encoding.UTF8.GetString(bytes, 0, length).Trim().ToLowerInvariant();
-        return Guid.TryParseExact(text, "D", out _)
+        return UuidText.IsValid(text)
             ? text
             : throw new StorageException(
                 $"{disk.Description}/{FileName} does not hold a UUID. Write the node's ID into the file, or remove "

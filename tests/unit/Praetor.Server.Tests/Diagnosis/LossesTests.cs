@@ -21,6 +21,7 @@ public sealed class LossesTests
     [InlineData("critical c1, deregisters c1", "warning The instance on c1 was deregistered while http was failing")]
     [InlineData("critical c1, passing c1, deregisters c1", "")]
     [InlineData("critical c1, deregisters c2", "")]
+    [InlineData("critical c1, deregisters c1, joins c1", "")]
     public void Service_is_lost_unless_its_last_instance_was_deregistered_while_healthy(string history, string found)
     {
         var findings = LostServices.In(EventsOf(history, "web"), static _ => false);
