@@ -89,13 +89,8 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Deletes the root certificates of a peer, if there are any.</summary>
-    public void DeletePeeringTrustBundle(string peer)
-    {
-        if (Schema.PeeringTrustBundles.Remove(_store, Keys.Create(peer)) is not null)
-        {
-            IndexTable.Set(_store, IndexTable.PeeringTrustBundles, Index);
-        }
-    }
+    public void DeletePeeringTrustBundle(string peer) =>
+        RemoveRecord(Schema.PeeringTrustBundles, Keys.Create(peer), IndexTable.PeeringTrustBundles);
 
     /// <summary>
     /// Stores the secret with which the peer may establish the peering. It replaces any unused establishment secret.

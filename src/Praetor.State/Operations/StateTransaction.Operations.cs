@@ -55,11 +55,6 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Deletes an entry of the system metadata, if it exists.</summary>
-    public void DeleteSystemMetadata(string key)
-    {
-        if (Schema.Metadata.Remove(_store, Keys.Create(key)) is not null)
-        {
-            IndexTable.Set(_store, IndexTable.SystemMetadata, Index);
-        }
-    }
+    public void DeleteSystemMetadata(string key) =>
+        RemoveRecord(Schema.Metadata, Keys.Create(key), IndexTable.SystemMetadata);
 }

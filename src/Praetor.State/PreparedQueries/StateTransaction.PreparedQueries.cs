@@ -47,13 +47,8 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Deletes a prepared query, if it exists.</summary>
-    public void DeletePreparedQuery(string id)
-    {
-        if (Schema.PreparedQueries.Remove(_store, Keys.Create(id)) is not null)
-        {
-            IndexTable.Set(_store, IndexTable.PreparedQueries, Index);
-        }
-    }
+    public void DeletePreparedQuery(string id) =>
+        RemoveRecord(Schema.PreparedQueries, Keys.Create(id), IndexTable.PreparedQueries);
 
     /// <summary>Queries are executed by name or ID, so a name must not equal another query's name or ID.</summary>
     private string? ValidateName(PreparedQuery query)
