@@ -35,7 +35,7 @@ public sealed partial record DestinationConfig
             {
                 yield return $"Duplicate address '{address}' is not allowed";
             }
-            else if (Uri.CheckHostName(address) == UriHostNameType.Unknown)
+            else if (Uri.CheckHostName(address) == UriHostNameType.Unknown || address.AsSpan().ContainsAny('[', '/'))
             {
                 yield return $"Destination address '{address}' is invalid Could not validate address {address} as an IP or Hostname";
             }

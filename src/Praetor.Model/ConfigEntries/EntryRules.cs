@@ -31,6 +31,22 @@ internal static class EntryRules
     public static string? ValidateAll(IEnumerable<string> faults) =>
         MultiError.First(faults) is { Count: > 0 } all ? MultiError.Format(all) : null;
 
+    internal static string? ValidateMethods(IReadOnlyList<string>? methods)
+    {
+        var seen = new HashSet<string>(StringComparer.Ordinal);
+        return ValidateFirst(
+            methods,
+            (method, _) =>
+                !IsHttpMethod(method) ? $"Methods contains an invalid method {GoQuote.Quote(method)}"
+                : !seen.Add(method) ? $"Methods contains {GoQuote.Quote(method)} more than once"
+                : null
+        );
+    }
+
+    internal static bool IsLabel(string label) =>
+        label is not ("" or ['-', ..] or [.., '-'])
+        && label.All(static it => it is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-');
+
     public static string? ValidateName(string name) => name.Length == 0 ? "Name is required" : null;
 
     public static string? ValidateMeta(IReadOnlyDictionary<string, string>? meta) => ValidateAll(MetaFaults(meta));

@@ -62,7 +62,7 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
         ?? EntryRules.ValidateMeta(Meta);
 
     private string? ValidateNoRepeat(SamenessGroupMember member, int at) =>
-        (Members ?? []).Take(at).Contains(member) ? "is listed more than once" : null;
+        (Members ?? []).Take(at).Any(it => NameCase.Same(it.Peer, member.Peer)) ? "is listed more than once" : null;
 }
 
 /// <summary>One cluster of a <see cref="SamenessGroup"/>. Exactly one field is set.</summary>

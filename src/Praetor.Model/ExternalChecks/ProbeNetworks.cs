@@ -42,9 +42,9 @@ public sealed record ProbeNetworks(IReadOnlyList<IPNetwork> Allowed, IReadOnlyLi
 
         foreach (var range in Protected)
         {
-            if (range.Contains(address))
+            if (range.Contains(address) && narrowest < range.PrefixLength)
             {
-                return narrowest >= range.PrefixLength ? null : $"only an entry inside {range} allows it";
+                return $"only an entry inside {range} allows it";
             }
         }
 

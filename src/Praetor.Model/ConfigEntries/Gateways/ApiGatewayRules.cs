@@ -36,10 +36,6 @@ internal static class ApiGatewayRules
         return null;
     }
 
-    private static bool IsLabel(string label) =>
-        label is not ("" or ['-', ..] or [.., '-'])
-        && label.All(static it => it is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-');
-
     private static string? ValidateUniquePort((ApiGatewayListener First, ApiGatewayListener Later) pair) =>
         (pair.First.Hostname, pair.First.Protocol) == (pair.Later.Hostname, pair.Later.Protocol)
             ? null

@@ -140,7 +140,7 @@ public static class IntentionRules
             ?? ValidatePath("PathPrefix", http.PathPrefix)
             ?? (paths > 1 ? "HTTP should only contain at most one of PathExact, PathPrefix, or PathRegex" : null)
             ?? headers.Select(ValidateHeader).FirstOrDefault(static it => it is not null)
-            ?? ValidateMethods(methods)
+            ?? EntryRules.After("HTTP.", EntryRules.ValidateMethods(methods))
             ?? (paths + headers.Count + methods.Count == 0 ? "HTTP should not be empty" : null);
     }
 
@@ -166,25 +166,6 @@ public static class IntentionRules
         if (header is { IgnoreCase: true } and ({ Present: true } or { Regex: not "" }))
         {
             return $"HTTP.Header[{at}] can have IgnoreCase only with Exact, Prefix, Suffix, or Contains";
-        }
-
-        return null;
-    }
-
-    private static string? ValidateMethods(IReadOnlyList<string> methods)
-    {
-        var seen = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var method in methods)
-        {
-            if (!EntryRules.IsHttpMethod(method))
-            {
-                return $"HTTP.Methods contains an invalid method {GoQuote.Quote(method)}";
-            }
-
-            if (!seen.Add(method))
-            {
-                return $"HTTP.Methods contains {GoQuote.Quote(method)} more than once";
-            }
         }
 
         return null;

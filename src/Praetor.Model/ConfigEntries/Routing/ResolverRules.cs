@@ -43,10 +43,7 @@ internal static class ResolverRules
             return $"Subset {GoQuote.Quote(name)} is invalid: must be non-empty and 63 characters or fewer";
         }
 
-        if (
-            name is ['-', ..] or [.., '-']
-            || !name.All(static it => it is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-')
-        )
+        if (!IsLabel(name))
         {
             return $"Subset {GoQuote.Quote(name)} is invalid: must be 63 characters or fewer, begin or end with lower case alphanumeric characters, "
                 + "and contain lower case alphanumeric characters or '-' in between";

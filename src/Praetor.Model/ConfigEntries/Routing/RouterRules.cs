@@ -106,18 +106,6 @@ internal static class RouterRules
         return null;
     }
 
-    private static string? ValidateMethods(IReadOnlyList<string>? methods)
-    {
-        var seen = new HashSet<string>(StringComparer.Ordinal);
-        return ValidateFirst(
-            methods,
-            (method, _) =>
-                !IsHttpMethod(method) ? $"Methods contains an invalid method {GoQuote.Quote(method)}"
-                : !seen.Add(method) ? $"Methods contains {GoQuote.Quote(method)} more than once"
-                : null
-        );
-    }
-
     private static string? Validate(ServiceRouteDestination destination, HttpRequestMatch match) =>
         destination.PrefixRewrite.Length > 0 && CountSet(match.PathExact, match.PathPrefix) == 0
             ? "cannot make use of PrefixRewrite without configuring either PathExact or PathPrefix"

@@ -52,6 +52,7 @@ public sealed class SamenessGroupTests
     [InlineData("'Members':[{}]", "Members[0]: must have exactly one of Partition and Peer")]
     [InlineData("'Members':[{'Partition':'other'}]", "Members[0]: the only Partition is \"default\", this cluster")]
     [InlineData("'Members':[{'Peer':'a'},{'Peer':'a'}]", "Members[1]: is listed more than once")]
+    [InlineData("'Members':[{'Peer':'A'},{'Peer':'a'}]", "Members[1]: is listed more than once")]
     public void Invalid_sameness_group_is_rejected(string fields, string fault) =>
         Assert.Equal(fault, Group("g", fields).As<SamenessGroup>().Fault());
 
