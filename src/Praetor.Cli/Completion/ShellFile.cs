@@ -4,7 +4,7 @@ namespace Praetor.Cli.Completion;
 
 /// <summary>A shell's startup file, to which the lines for completion are appended.</summary>
 /// <param name="path">The file. Its other lines are the user's.</param>
-/// <param name="lines">The lines to add or remove.</param>
+/// <param name="lines">The lines to add. Only the last line is specific to this program.</param>
 internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
 {
     // The file may have any encoding. Latin-1 preserves every byte.
@@ -24,7 +24,7 @@ internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
         }
     }
 
-    /// <summary>Removes the lines for completion from the file.</summary>
+    /// <summary>Removes the last of the lines. Other programs may depend on the lines before it.</summary>
     public void Uninstall()
     {
         if (!File.Exists(path))
@@ -33,8 +33,8 @@ internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
         }
 
         var text = File.ReadAllText(path, Bytes);
-        var ours = lines.Select(Encoded).ToList();
-        var left = string.Join('\n', text.Split('\n').Where(line => !ours.Contains(line)));
+        var ours = Encoded(lines[^1]);
+        var left = string.Join('\n', text.Split('\n').Where(line => line != ours));
         if (left != text)
         {
             // Write in place, because the file may be a symbolic link into a directory under version control.

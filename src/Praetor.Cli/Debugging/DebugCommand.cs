@@ -140,6 +140,11 @@ internal sealed class DebugCommand : ApiCommand
             return $"Capture validation failed: output directory already exists: {directory}";
         }
 
+        if (_archive.Value && Path.Exists(HostPath.ResolveIfPossible(ArchiveOf(directory))))
+        {
+            return $"Capture validation failed: output archive already exists: {ArchiveOf(directory)}";
+        }
+
         return null;
     }
 

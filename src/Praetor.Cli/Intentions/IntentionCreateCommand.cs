@@ -206,6 +206,15 @@ internal sealed class IntentionCreateCommand : ApiCommand
                 throw new ApiException($"an intention with these names already exists. {remedy}", rejected);
             }
 
+            if (intention.Meta is { Count: > 0 })
+            {
+                throw new ApiException(
+                    "a config entry defines the intentions of this destination, so they cannot have metadata. "
+                        + "Omit -meta, or set Meta in the config entry",
+                    rejected
+                );
+            }
+
             await client.Intentions.ReplaceAsync(intention, cancellationToken);
         }
     }

@@ -156,12 +156,13 @@ internal sealed class KvImportCommand : ApiCommand
     /// <summary>As in Consul, the prefix is a directory, and repeated slashes collapse.</summary>
     private ByteString GetKey(ExportedEntry entry)
     {
-        if (_prefix.Value.Length == 0)
+        var prefix = KvText.WithoutSlash(_prefix.Value);
+        if (prefix.Length == 0)
         {
             return entry.Key;
         }
 
-        byte[] joined = [.. Encoding.UTF8.GetBytes(_prefix.Value), (byte)'/', .. entry.Key.Span];
+        byte[] joined = [.. Encoding.UTF8.GetBytes(prefix), (byte)'/', .. entry.Key.Span];
         return ByteString.Adopt([.. joined.Where((it, at) => it != '/' || at == 0 || joined[at - 1] != '/')]);
     }
 

@@ -125,8 +125,9 @@ internal sealed class LockCommand : ApiCommand
             );
         }
 
-        Explain(context, $"Setting up lock at path: {prefix}/.lock");
-        return new ExclusiveLock(client, $"{prefix}/.lock", settings, context.Clock);
+        var lockKey = prefix.Length > 0 ? $"{prefix}/.lock" : ".lock";
+        Explain(context, $"Setting up lock at path: {lockKey}");
+        return new ExclusiveLock(client, lockKey, settings, context.Clock);
     }
 
     /// <summary>Returns false after a timeout or a signal.</summary>

@@ -1,3 +1,4 @@
+using Praetor.Cli.Kv;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 
@@ -34,9 +35,8 @@ internal sealed class LocksCommand : ApiCommand
             "Error listing locks",
             async client =>
             {
-                var entries = (
-                    await client.Kv.ListAsync(arguments is [var prefix] ? prefix : "", Reading, cancellationToken)
-                ).Value;
+                var prefix = arguments is [var given] ? KvText.WithoutSlash(given) : "";
+                var entries = (await client.Kv.ListAsync(prefix, Reading, cancellationToken)).Value;
                 var sessions = (await client.Sessions.ListAsync(Reading, cancellationToken)).Value.ToDictionary(
                     static it => it.ID
                 );

@@ -41,7 +41,7 @@ internal sealed class ClusterVersionCommand : ApiCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        arguments.Count > 0 || (_hold.Value.Length > 0 && _release.Value)
+        arguments.Count > 0 || (_hold.IsSet && (_hold.Value.Length == 0 || _release.Value))
             ? Task.FromResult(Fail(context, "Pass either -hold=VERSION or -release, and no arguments"))
             : RequestAsync(
                 context,

@@ -115,6 +115,11 @@ internal sealed record NewService : INewInstance
             return "-address cannot be used with -mesh. The mesh reaches an external service through a terminating gateway.";
         }
 
+        if (Address.Length > 0 && Uri.CheckHostName(Address) == UriHostNameType.Unknown)
+        {
+            return "-address must be an IP address or a host name.";
+        }
+
         return ValidateUpstreams();
     }
 

@@ -160,7 +160,7 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         return new ReadResult<View>(new View(state.Holders, living, entry.ModifyIndex), index);
     }
 
-    private static SemaphoreState StateOf(DirEntry entry)
+    private SemaphoreState StateOf(DirEntry entry)
     {
         if (entry.Flags != Mark)
         {
@@ -169,7 +169,7 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
 
         try
         {
-            return SemaphoreState.Decode(entry.Value ?? []);
+            return entry.Value is { Length: > 0 } value ? SemaphoreState.Decode(value) : new SemaphoreState(limit, []);
         }
         catch (JsonException broken)
         {

@@ -124,7 +124,11 @@ internal abstract class SetUpCommand : Command
         new Differences()
             .Compare("the role", MachineTokens.GetRole(existing.Node.Server), MachineTokens.GetRole(isServer))
             .Compare("the datacenter", existing.Node.Datacenter, datacenter)
-            .Compare("-data-dir", existing.Node.DataDirectory, files.DataDir);
+            .Compare(
+                "-data-dir",
+                Path.TrimEndingDirectorySeparator(existing.Node.DataDirectory),
+                Path.TrimEndingDirectorySeparator(files.DataDir)
+            );
 
     /// <summary>Resolves a path against the directory in which the operator has started the command.</summary>
     protected static string ResolvePath(CommandContext context, string path) =>

@@ -114,6 +114,7 @@ internal sealed class EnvoyCommand : ApiCommand
             _bootstrap.Ready(),
             _bootstrap.Prometheus()
         );
+        _ = _bootstrap.AdminLog(configured: null);
         var agent =
             _gateway.Registers && choice.GatewayKind.Length > 0
                 ? await _xds.FindAsync(context, client, cancellationToken)

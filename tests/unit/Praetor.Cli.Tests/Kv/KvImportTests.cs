@@ -25,7 +25,7 @@ public sealed class KvImportTests
     }
 
     [Theory]
-    [InlineData("/")]
+    [InlineData("//")]
     [InlineData("a/../")]
     [InlineData("\t")]
     public async Task Key_that_the_KV_endpoint_would_reject_is_not_imported_by_a_transaction(string prefix)
@@ -33,6 +33,17 @@ public sealed class KvImportTests
         var run = await CliRun.OfAsync(["kv", "import", "-prefix", prefix, Export(64)]);
 
         Assert.DoesNotContain(run.Agent.Surprises, static it => it.Contains("/v1/txn", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Leading_slash_of_the_prefix_is_removed()
+    {
+        var run = await CliRun.OfAsync(
+            ["kv", "import", "-prefix", "/x", Export(1)],
+            [new("PUT /v1/kv/x/k0", HttpStatusCode.OK, "true")]
+        );
+
+        Assert.Equal("Imported: x/k0\n", run.Output);
     }
 
     private static string Export(int keys) =>

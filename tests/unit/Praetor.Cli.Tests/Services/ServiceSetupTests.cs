@@ -349,6 +349,7 @@ public sealed class ServiceSetupTests : IDisposable
     [InlineData("web -mesh -port 5432 -upstream db:5432", "different ports")]
     [InlineData("a-name-of-more-than-26-letters -mesh", "shorter -id")]
     [InlineData("web -mesh -address 10.0.0.50", "terminating gateway")]
+    [InlineData("web -address a/b", "an IP address or a host name")]
     [InlineData("web -mesh db", "Too many arguments")]
     public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
     {
