@@ -39,7 +39,7 @@ internal static class CheckCommand
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return CommandResult.TimedOut(timeout);
+            return CommandResult.TimedOut(timeout, output.ToString());
         }
     }
 }

@@ -22,8 +22,9 @@ internal readonly record struct CommandResult(int? ExitCode, string Output)
                 )
         );
 
-    /// <summary>The command exceeded the check's timeout.</summary>
-    public static CommandResult TimedOut(GoDuration timeout) => Failed($"Timed out ({timeout}) running check");
+    /// <summary>The command exceeded the check's timeout. Its output shows where it hung.</summary>
+    public static CommandResult TimedOut(GoDuration timeout, string output = "") =>
+        Failed($"Timed out ({timeout}) running check" + (output.Length > 0 ? $"\n\n{output}" : ""));
 
     /// <summary>The command could not be run.</summary>
     public static CommandResult Failed(string reason) => new(null, reason);

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Praetor.Certificates.Chains;
 using Praetor.Certificates.Pem;
 
@@ -129,7 +130,9 @@ public sealed class CertificateTrust
 
     /// <summary>Truncates a peer's text and replaces its control characters, so that it is safe to log.</summary>
     internal static string Printable(string text) =>
-        string.Concat(text.Take(FaultLengthMax).Select(static letter => char.IsControl(letter) ? '?' : letter));
+        string.Concat(
+            text.EnumerateRunes().Take(FaultLengthMax).Select(static it => Rune.IsControl(it) ? new Rune('?') : it)
+        );
 
     /// <summary>
     /// The chain policy that every handshake needs, whether it verifies the peer or not. <see cref="SslStream"/> always

@@ -35,6 +35,7 @@ internal static class TlsBuild
             // The prefix check rejects numbers, which Enum.TryParse would accept.
             if (
                 !full.StartsWith("TLS_", StringComparison.Ordinal)
+                || full.Contains("_WITH_NULL_", StringComparison.Ordinal) // These suites do not encrypt.
                 || !Enum.TryParse<TlsCipherSuite>(full, out var suite)
             )
             {

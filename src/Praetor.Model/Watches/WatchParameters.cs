@@ -75,6 +75,9 @@ public sealed class WatchParameters(IReadOnlyDictionary<string, object?> values)
                 return null;
             case IReadOnlyDictionary<string, object?> values:
                 return new WatchParameters(values);
+            // Converters from HCL to JSON write a block as a list of one object.
+            case IReadOnlyList<object?> { Count: 1 } blocks when blocks[0] is IReadOnlyDictionary<string, object?> only:
+                return new WatchParameters(only);
             default:
                 Reject($"Expecting {name} to be a map");
                 return null;

@@ -80,6 +80,17 @@ internal static class SprigCertificates
             using var issuerKey = parameters.Issuer is null
                 ? null
                 : PrivateKey.Read(Casts.Text(parameters.Issuer.Values[1]));
+            if (
+                issuer is not null
+                && issuerKey is not null
+                && !issuer.GetPublicKey().AsSpan().SequenceEqual(issuerKey.Signer.PublicKey.EncodedKeyValue.RawData)
+            )
+            {
+                throw new TemplateException(
+                    "error creating certificate: x509: provided PrivateKey doesn't match parent's PublicKey"
+                );
+            }
+
             using var key = keyPem is null ? PrivateKey.From(RSA.Create(2048)) : PrivateKey.Read(keyPem);
             var request = RequestOf(parameters, key.Signer.PublicKey);
             if (issuer?.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is { } identifier)

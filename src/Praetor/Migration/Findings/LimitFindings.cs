@@ -82,6 +82,9 @@ internal static class LimitFindings
     private static string SubjectOf(NodeService service, NodeInventory node) =>
         $"service {Quote(service.ID)} on node {Quote(node.Name)}";
 
-    private static string Quote(string name) =>
-        GoQuote.Quote(name.Length > PrintedLengthMax ? $"{name[..PrintedLengthMax]}..." : name);
+    private static string Quote(string name)
+    {
+        var start = string.Concat(name.EnumerateRunes().Take(PrintedLengthMax));
+        return GoQuote.Quote(start.Length < name.Length ? $"{start}..." : name);
+    }
 }
