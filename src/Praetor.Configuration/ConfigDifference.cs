@@ -3,23 +3,13 @@ using Praetor.Configuration.Schema;
 
 namespace Praetor.Configuration;
 
-/// <summary>
-/// What a reload changes: the parts to which the new values are given, and the keys that need a restart.
-/// </summary>
-/// <param name="Parts">The parts that changed, each once, in the order of <see cref="ReloadPart"/>.</param>
+/// <summary>The keys that differ between two configurations.</summary>
 /// <param name="ReloadedKeys">Paths of the keys that changed and take effect now.</param>
 /// <param name="RestartKeys">
 /// Paths of the keys that changed and take effect only after a restart: worth a warning.
 /// </param>
-public sealed record ConfigDifference(
-    IReadOnlyList<ReloadPart> Parts,
-    IReadOnlyList<string> ReloadedKeys,
-    IReadOnlyList<string> RestartKeys
-)
+public sealed record ConfigDifference(IReadOnlyList<string> ReloadedKeys, IReadOnlyList<string> RestartKeys)
 {
-    /// <summary>Whether any key of the part has changed.</summary>
-    public bool Touches(ReloadPart part) => Parts.Contains(part);
-
     /// <summary>
     /// Compares key by key. It ignores keys without effect, and treats an unset key as equal to its default.
     /// </summary>
@@ -33,7 +23,6 @@ public sealed record ConfigDifference(
             ),
         ];
         return new ConfigDifference(
-            [.. changed.Select(key => key.Reload).Where(part => part != ReloadPart.None).Distinct().Order()],
             [.. changed.Where(key => key.Reload != ReloadPart.None).Select(key => key.Path)],
             [.. changed.Where(key => key.Reload == ReloadPart.None).Select(key => key.Path)]
         );

@@ -26,10 +26,10 @@ internal sealed class SourceText
         return this;
     }
 
-    public SourceText Close(string after = "")
+    public SourceText Close()
     {
         _depth--;
-        return Line("}" + after);
+        return Line("}");
     }
 
     public override string ToString() => _text.ToString();

@@ -61,9 +61,7 @@ public sealed record ConnectionSettings
     /// </summary>
     public TimeSpan OpenTimeout { get; init; } = Timeout.InfiniteTimeSpan;
 
-    /// <summary>
-    /// The time between TCP keep-alive probes. As in Go, zero means 15 seconds, and a negative time disables the probes.
-    /// </summary>
+    /// <summary>The time between TCP keep-alive probes. As in Go, zero means 15 seconds.</summary>
     public TimeSpan KeepAlive { get; init; }
 
     /// <summary>How long an unused connection stays open. With zero, each request opens a new connection.</summary>

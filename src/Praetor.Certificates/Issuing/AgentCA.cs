@@ -166,18 +166,12 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
             {
                 using (writer.PushSequence())
                 {
-                    WriteGeneralName(writer, NameKind.Dns, name);
+                    var tag = new Asn1Tag(TagClass.ContextSpecific, (int)NameKind.Dns);
+                    writer.WriteCharacterString(UniversalTagNumber.IA5String, name, tag);
                 }
             }
         }
 
         return new X509Extension("2.5.29.30", writer.Encode(), critical: true);
     }
-
-    private static void WriteGeneralName(AsnWriter writer, NameKind kind, string name) =>
-        writer.WriteCharacterString(
-            UniversalTagNumber.IA5String,
-            name,
-            new Asn1Tag(TagClass.ContextSpecific, (int)kind)
-        );
 }

@@ -118,8 +118,8 @@ internal sealed class ExecSession : IAsyncDisposable
     }
 
     /// <summary>
-    /// Destroys the session, even after a cancellation. The servers then delete its entries, and the agents terminate
-    /// their running commands.
+    /// Destroys the session, even after a cancellation. The servers then delete its entries. Commands that are
+    /// already running on the agents continue until they exit.
     /// </summary>
     public async ValueTask DisposeAsync()
     {

@@ -30,7 +30,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
     private readonly GoFlag<string> _kmsKey;
 
     public SnapshotAgentCommand()
-        : base(HttpFlagKinds.Client | HttpFlagKinds.Server)
+        : base(HttpFlagKinds.Server)
     {
         _s3 = new S3Flags(Flags);
         _files = new SnapshotAgentFiles(Flags);

@@ -14,7 +14,7 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
     private readonly GoFlag<bool> _force;
 
     public SnapshotRestoreCommand()
-        : base(HttpFlagKinds.Client | HttpFlagKinds.Server)
+        : base(HttpFlagKinds.Server)
     {
         _s3 = new S3Flags(Flags);
         _force = Flags.AddBool(

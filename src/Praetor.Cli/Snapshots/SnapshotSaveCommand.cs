@@ -14,7 +14,7 @@ internal sealed class SnapshotSaveCommand : ApiCommand
     private readonly GoFlag<string> _appendFilename;
 
     public SnapshotSaveCommand()
-        : base(HttpFlagKinds.Client | HttpFlagKinds.Server) =>
+        : base(HttpFlagKinds.Server) =>
         _appendFilename = Flags.AddString(
             "append-filename",
             "",

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Praetor.Cli.Kv;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
@@ -192,7 +193,7 @@ internal sealed class WatchCommand : ApiCommand
     )
     {
         // As in a watch without -stream, a leading slash is not part of the prefix.
-        var prefix = _prefix.Value.StartsWith('/') ? _prefix.Value[1..] : _prefix.Value;
+        var prefix = KvText.WithoutSlash(_prefix.Value);
         var subject = _type.Value == "service" ? ("service", _service.Value) : ("prefix", prefix);
         await new ChangeStreamReader(client.Transport, [subject], context.Clock).FollowAsync(
             Print,

@@ -55,10 +55,6 @@ internal static class DeprecatedKeys
 
     public static KeyGroup Group => Keys;
 
-    /// <summary>Each key with the path of the one that takes its value; empty when it is ignored.</summary>
-    public static IEnumerable<(ConfigKey Key, string Replacement)> Replacements =>
-        All.Select(deprecation => (deprecation.Key, deprecation.Replacement?.Path ?? ""));
-
     /// <summary>
     /// Copies the deprecated values of one source to their replacements, and returns the warnings. If the source sets
     /// both keys, lists are merged, and otherwise the replacement wins.

@@ -11,9 +11,6 @@ internal sealed class RawConfig
     /// <summary>No key is set.</summary>
     public static RawConfig Empty { get; } = new();
 
-    /// <summary>The paths of the keys that have a value.</summary>
-    public IEnumerable<string> Paths => _values.Keys;
-
     public bool Has(ConfigKey key) => _values.ContainsKey(key.Path);
 
     /// <summary>The raw value of a key and where it comes from, or null.</summary>

@@ -32,7 +32,7 @@ internal sealed class PrefixQuery(string name, string prefix, Func<JsonElement, 
     {
         if (_stream is null && index > 0 && CanStream(servers))
         {
-            // Reads have a rate limit, so each read skips to the newest copy.
+            // Each copy is complete, so a slow reader skips to the newest copy.
             var newest = Channel.CreateBounded<PrefixCopy>(
                 new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
             );

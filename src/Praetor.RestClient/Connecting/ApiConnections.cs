@@ -17,8 +17,7 @@ internal static class ApiConnections
     {
         var dialer = keepAlive.Ticks switch
         {
-            0 => Dialer.Streams,
-            < 0 => Dialer.Streams with { KeepAlive = null },
+            <= 0 => Dialer.Streams,
             > 0 => Dialer.Streams with
             {
                 KeepAlive = new() { Idle = keepAlive, Interval = keepAlive },

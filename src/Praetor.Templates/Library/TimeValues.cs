@@ -58,7 +58,7 @@ public static class TimeValues
         );
 
     /// <summary>Creates a <c>time.Duration</c> from a number of nanoseconds.</summary>
-    public static GoNamed ToDuration(long nanoseconds) => new(DurationType, nanoseconds);
+    private static GoNamed ToDuration(long nanoseconds) => new(DurationType, nanoseconds);
 
     /// <summary>Formats a time with a Go layout such as <c>2006-01-02</c>.</summary>
     public static string Format(DateTimeOffset moment, string layout) =>

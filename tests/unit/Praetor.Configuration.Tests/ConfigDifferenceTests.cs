@@ -16,7 +16,6 @@ public sealed class ConfigDifferenceTests
             ScriptedMachine.Accept("b.json", Text)
         );
 
-        Assert.Empty(difference.Parts);
         Assert.Empty(difference.ReloadedKeys);
         Assert.Empty(difference.RestartKeys);
     }
@@ -29,25 +28,24 @@ public sealed class ConfigDifferenceTests
             ScriptedMachine.Accept("a.json", """{"log_level": "INFO", "dns_config": {"max_stale": "87600h0m"}}""")
         );
 
-        Assert.Empty(difference.Parts);
+        Assert.Empty(difference.ReloadedKeys);
+        Assert.Empty(difference.RestartKeys);
     }
 
     [Theory]
-    [InlineData("""{"dns_config": {"node_ttl": "5s"}}""", ReloadPart.Dns, "dns_config.node_ttl")]
-    [InlineData("""{"log_level": "TRACE"}""", ReloadPart.Logging, "log_level")]
-    [InlineData("""{"service": {"name": "w"}}""", ReloadPart.Services, "services")]
-    [InlineData("""{"checks": [{"name": "w", "ttl": "5s"}]}""", ReloadPart.Checks, "checks")]
-    [InlineData("""{"node_meta": {"a": "b"}}""", ReloadPart.NodeMeta, "node_meta")]
-    [InlineData("""{"acl": {"tokens": {"default": "x"}}}""", ReloadPart.Tokens, "acl.tokens.default")]
-    public void A_change_that_reloads_names_its_part_and_key(string text, ReloadPart part, string key)
+    [InlineData("""{"dns_config": {"node_ttl": "5s"}}""", "dns_config.node_ttl")]
+    [InlineData("""{"log_level": "TRACE"}""", "log_level")]
+    [InlineData("""{"service": {"name": "w"}}""", "services")]
+    [InlineData("""{"checks": [{"name": "w", "ttl": "5s"}]}""", "checks")]
+    [InlineData("""{"node_meta": {"a": "b"}}""", "node_meta")]
+    [InlineData("""{"acl": {"tokens": {"default": "x"}}}""", "acl.tokens.default")]
+    public void A_change_that_reloads_names_its_key(string text, string key)
     {
         var difference = ConfigDifference.Between(
             ScriptedMachine.Accept("a.json", "{}"),
             ScriptedMachine.Accept("a.json", text)
         );
 
-        Assert.Equal([part], difference.Parts);
-        Assert.True(difference.Touches(part));
         Assert.Equal([key], difference.ReloadedKeys);
         Assert.Empty(difference.RestartKeys);
     }
@@ -60,7 +58,7 @@ public sealed class ConfigDifferenceTests
             ScriptedMachine.Accept("a.json", """{"ports": {"http": 2}, "datacenter": "x"}""")
         );
 
-        Assert.Empty(difference.Parts);
+        Assert.Empty(difference.ReloadedKeys);
         Assert.Equal(["datacenter", "ports.http"], difference.RestartKeys);
     }
 
