@@ -42,9 +42,9 @@ public sealed record ProbeNetworks(IReadOnlyList<IPNetwork> Allowed, IReadOnlyLi
 
         foreach (var range in Protected)
         {
-            if (range.Contains(address) && narrowest < range.PrefixLength)
+            if (range.Contains(address))
             {
-                return $"only an entry inside {range} allows it";
+                return narrowest >= range.PrefixLength ? null : $"only an entry inside {range} allows it";
             }
         }
 

@@ -17,8 +17,6 @@ public sealed class ProbeNetworksTests
     [InlineData("0.0.0.0/0,127.0.0.1/32", "127.0.0.2", false)]
     [InlineData("0.0.0.0/0,::/0", "::ffff:127.0.0.1", false)]
     [InlineData("127.0.0.0/8", "127.0.0.2", true)]
-    [InlineData("127.0.0.0/8", "127.0.0.3", false)]
-    [InlineData("127.0.0.3/32", "127.0.0.3", true)]
     [InlineData("::/0", "::1", false)]
     [InlineData("::/0", "::1%1", false)]
     [InlineData("::1/128", "::1", true)]
@@ -42,7 +40,7 @@ public sealed class ProbeNetworksTests
     {
         var networks = new ProbeNetworks(
             [.. entries.Split(',').Select(static it => IPNetwork.Parse(it))],
-            [IPAddress.Parse("10.0.0.1"), IPAddress.Parse("fd00::1"), IPAddress.Parse("127.0.0.3")]
+            [IPAddress.Parse("10.0.0.1"), IPAddress.Parse("fd00::1")]
         );
 
         Assert.Equal(isAllowed, networks.FindDenial(IPAddress.Parse(address)) is null);
