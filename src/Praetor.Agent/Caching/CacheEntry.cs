@@ -5,7 +5,6 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
 using Praetor.Model.Catalog;
-using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Caching;

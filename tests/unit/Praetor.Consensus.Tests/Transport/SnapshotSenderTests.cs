@@ -5,7 +5,6 @@ using Praetor.Consensus.Driver;
 using Praetor.Consensus.Snapshots;
 using Praetor.Consensus.Transport;
 using Praetor.Consensus.Transport.Messages;
-using Praetor.Foundation.Storage;
 using Praetor.TestKit.Simulation;
 using Praetor.TestKit.Storage;
 using Xunit;
