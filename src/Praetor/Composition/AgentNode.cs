@@ -143,10 +143,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _parts.Add(interfaces, drain: static it => it.StopAsync());
         await interfaces.StartAsync(control, View(agent, role, report), _background, _parts.Stopping);
         agent.RunChecks(_background, _parts.Stopping);
-
-        // Start the watches after the HTTP API, because they read from it.
-        _background.Run("watches", watches.RunAsync, _parts.Stopping);
-        RunReloads(reload);
+        RunWatchesAndReloads(watches, reload);
         _telemetry.Metrics.DeclareUnmeasured();
 
         // 7. Join other members, now that this agent can respond to them.
@@ -372,9 +369,13 @@ internal sealed partial class AgentNode : IAsyncDisposable
         return reload;
     }
 
-    /// <summary>Call it when all parts run. Otherwise a part that starts later would miss an early reload.</summary>
-    private void RunReloads(ConfigReload reload)
+    /// <summary>
+    /// Call it when all parts run. The watches read from the HTTP API, and a part that starts later would miss an early
+    /// reload.
+    /// </summary>
+    private void RunWatchesAndReloads(AgentWatches watches, ConfigReload reload)
     {
+        _background.Run("watches", watches.RunAsync, _parts.Stopping);
         _background.Run("reload", stopping => reload.RunAsync(_signals.Reloads, stopping), _parts.Stopping);
         if (_configChanges is { } changes)
         {

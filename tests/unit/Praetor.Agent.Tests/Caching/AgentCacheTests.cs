@@ -138,7 +138,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     {
         var failing = RequestAsync("web");
         (await _servers.NextAsync()).Answer(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
-        Assert.Equal(RpcErrorKind.LeaderUnavailable, (await failing).Result.Error?.Kind);
+        Assert.Equal(RpcErrorKind.Unavailable, (await failing).Result.Error?.Kind);
 
         var next = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
@@ -175,7 +175,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
         Assert.Null((await newer).Age);
         var certain = NamesAsync(ageMax: 60, mustRevalidate: true);
         (await _servers.NextAsync()).Answer(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
-        Assert.Equal(RpcErrorKind.LeaderUnavailable, (await certain).Result.Error?.Kind);
+        Assert.Equal(RpcErrorKind.Unavailable, (await certain).Result.Error?.Kind);
         Assert.Equal(2, (await NamesAsync()).Result.Value?.Count);
     }
 
