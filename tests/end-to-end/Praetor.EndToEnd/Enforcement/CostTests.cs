@@ -13,6 +13,9 @@ namespace Praetor.EndToEnd.Enforcement;
 /// </summary>
 public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
 {
+    // The client agent keeps the root certificates up to date for all anonymous clients, whatever their parameters are.
+    private const int RootsQueries = 1;
+
     // For all forms of one call together, in each process. Refusing the largest filter takes half of it; most calls
     // take far less.
     private const long AllocatedMax = 24 << 20;
@@ -51,7 +54,11 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
         Assert.True(costly.Count == 0, string.Join('\n', costly));
         Assert.InRange(agents.Logged - logged, 0, LoggedMax);
         Assert.Equal(index, await agents.LastIndexAsync());
-        await Eventually.HoldsAsync("no query or subscription is left", agents.WaitingAsync, left => left <= waiting);
+        await Eventually.HoldsAsync(
+            "no query or subscription is left",
+            agents.WaitingAsync,
+            left => left <= waiting + RootsQueries
+        );
     }
 
     /// <summary>
@@ -97,7 +104,11 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
         Assert.InRange(spent.PeakMemory, 1, PeakMemoryMax);
         Assert.InRange(spent.Processor, TimeSpan.FromTicks(1), SumProcessorMax);
         Assert.InRange(agents.Logged - logged, 0, LoggedMax);
-        await Eventually.HoldsAsync("no query or subscription is left", agents.WaitingAsync, left => left <= waiting);
+        await Eventually.HoldsAsync(
+            "no query or subscription is left",
+            agents.WaitingAsync,
+            left => left <= waiting + RootsQueries
+        );
     }
 
     /// <summary>
