@@ -26,6 +26,9 @@ internal sealed class LeaderRole : RoleState
     // until that entry is committed.
     private LogIndex _firstReadable;
 
+    // The disk has failed to read this entry or an earlier one.
+    private LogIndex _lastUnreadable;
+
     public LeaderRole(RaftCore core)
     {
         _core = core;
@@ -360,7 +363,8 @@ internal sealed class LeaderRole : RoleState
         _core.Log.Last >= follower.Next.Plus(_core.Options.BatchEntriesMax - 1);
 
     /// <summary>A follower that lacks this entry needs a snapshot.</summary>
-    private LogIndex LastUnsendable => LogIndex.Max(_core.Log.Previous, _core.ReplayLimit.Floor);
+    private LogIndex LastUnsendable =>
+        LogIndex.Max(LogIndex.Max(_core.Log.Previous, _lastUnreadable), _core.ReplayLimit.Floor);
 
     /// <summary>
     /// A new leader knows the replay floor only when it has applied its predecessors' entries. A server that is still
@@ -379,7 +383,7 @@ internal sealed class LeaderRole : RoleState
         var log = _core.Log;
         if (follower.Next <= LastUnsendable)
         {
-            SnapshotTransfer.Begin(_core, id, follower);
+            SnapshotTransfer.Begin(_core, id, follower, LastUnsendable);
             return false;
         }
 
@@ -387,7 +391,7 @@ internal sealed class LeaderRole : RoleState
         {
             var last = LogIndex.Min(follower.Next.Plus(_core.Options.BatchEntriesMax - 1), log.FirstKept.Previous);
             follower.IsWaiting = true;
-            _core.Effects.LogReads.Add(new LogRead(id, follower.Next, last));
+            _core.Effects.LogReads.Add(new LogRead(id, follower.Next, last) { Commit = _core.Commit });
             return false;
         }
 
@@ -398,6 +402,7 @@ internal sealed class LeaderRole : RoleState
     private void ShipOldEntries(RaftInput.LogWasRead read, Progress follower)
     {
         follower.IsWaiting = false;
+        _lastUnreadable = LogIndex.Max(_lastUnreadable, read.LastUnreadable);
         if (
             follower.Mode == ProgressMode.Snapshot
             || follower.Next != read.From

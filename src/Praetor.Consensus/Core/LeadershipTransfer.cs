@@ -75,19 +75,11 @@ internal sealed class LeadershipTransfer(RaftCore core)
         }
     }
 
-    private ServerId? MostUpToDateVoter(IReadOnlyDictionary<ServerId, Progress> followers)
-    {
-        ServerId? furthest = null;
-        foreach (var (id, progress) in followers)
-        {
-            if (
-                core.Configuration.IsVoter(id) && (furthest is null || progress.Match > followers[furthest.Value].Match)
-            )
-            {
-                furthest = id;
-            }
-        }
-
-        return furthest;
-    }
+    /// <summary>In an idle cluster, a dead voter has every entry too. The latest response then decides.</summary>
+    private ServerId? MostUpToDateVoter(IReadOnlyDictionary<ServerId, Progress> followers) =>
+        followers
+            .Where(it => core.Configuration.IsVoter(it.Key))
+            .OrderByDescending(static it => (it.Value.Match.Value, it.Value.LastResponse))
+            .Select(static it => (ServerId?)it.Key)
+            .FirstOrDefault();
 }

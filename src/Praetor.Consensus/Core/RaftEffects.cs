@@ -103,7 +103,11 @@ internal enum RequestEnd
 }
 
 /// <summary>Asks the driver to read one batch of old entries for a follower.</summary>
-internal readonly record struct LogRead(ServerId Peer, LogIndex From, LogIndex LastMax);
+internal readonly record struct LogRead(ServerId Peer, LogIndex From, LogIndex LastMax)
+{
+    /// <summary>The leader's commit index. A snapshot can replace only the entries up to it.</summary>
+    public LogIndex Commit { get; init; }
+}
 
 /// <summary>Asks the driver to send the newest snapshot to a follower.</summary>
 internal readonly record struct SnapshotSend(ServerId Peer, Term Term);

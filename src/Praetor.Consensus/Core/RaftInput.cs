@@ -30,7 +30,11 @@ internal abstract record RaftInput
     internal sealed record Persisted(ulong Sequence) : RaftInput;
 
     /// <summary>The entries asked for by <see cref="RaftEffects.LogReads"/>; null if they are compacted.</summary>
-    internal sealed record LogWasRead(ServerId Peer, LogIndex From, IReadOnlyList<LogEntry>? Entries) : RaftInput;
+    internal sealed record LogWasRead(ServerId Peer, LogIndex From, IReadOnlyList<LogEntry>? Entries) : RaftInput
+    {
+        /// <summary>If the read has failed, the last of its committed entries. Otherwise zero.</summary>
+        public LogIndex LastUnreadable { get; init; }
+    }
 
     /// <summary>The end of a transfer asked for by <see cref="RaftEffects.SnapshotSends"/>.</summary>
     internal sealed record SnapshotSent(ServerId Peer, LogIndex Index, bool IsDelivered) : RaftInput;

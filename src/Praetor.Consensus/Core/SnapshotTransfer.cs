@@ -11,10 +11,10 @@ internal static class SnapshotTransfer
     // The longest pause between attempts, and thus the longest wait for a server that comes back.
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>On the leader: has the driver send the newest snapshot, once that covers the replay floor.</summary>
-    public static void Begin(RaftCore core, ServerId id, Progress follower)
+    /// <summary>On the leader: has the driver send the newest snapshot, once that covers an index.</summary>
+    public static void Begin(RaftCore core, ServerId id, Progress follower, LogIndex floor)
     {
-        if (core.Snapshot.Index < core.ReplayLimit.Floor)
+        if (core.Snapshot.Index < floor)
         {
             // Every flush leads here, so a disk that cannot take the snapshot needs a pause.
             if (core.Now >= follower.SnapshotDueAt)
@@ -78,7 +78,7 @@ internal static class SnapshotTransfer
 
         if (core.Snapshot.Term > reply.ContradictedTerm)
         {
-            Begin(core, reply.From, follower);
+            Begin(core, reply.From, follower, core.ReplayLimit.Floor);
             return;
         }
 

@@ -143,7 +143,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         _senders = new SenderCheck(options, Identity, () => Started(_core).View, seams.Peers, seams.Time, logger);
         _codec = new MessageCodec(options.LocalId, options.LocalAddress, _senders);
         _transport = NewTransport(_codec, _disk.Snapshots, logger);
-        _oldEntries = new OldEntriesLoop(_disk.Log, _inbox, core.Options.BatchBytesMax);
+        _oldEntries = new OldEntriesLoop(_disk.Log, _inbox, core.Options.BatchBytesMax, logger);
         _core = new CoreLoop(
             core,
             _inbox,

@@ -22,8 +22,8 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
     private int _begun;
     private volatile string? _unreadable;
 
-    /// <summary>Whether a reader has found that the newest snapshot is damaged, so that another one is needed.</summary>
-    public bool IsNewestDamaged => _unreadable is { } id && List() is [var newest, ..] && newest.Id == id;
+    /// <summary>Whether a reader has found the newest snapshot damaged or missing, so that another is needed.</summary>
+    public bool IsNewestDamaged => _unreadable is { } id && id == (List() is [var newest, ..] ? newest.Id : "");
 
     /// <summary>Creates the directory and deletes unfinished snapshots. Called once at startup.</summary>
     public void Prepare()
@@ -158,6 +158,19 @@ internal sealed class SnapshotStore(IDisk disk, string raftDirectory, int retain
                 }
             }
         );
+    }
+
+    /// <summary>Returns the newest snapshot, without verifying its checksum.</summary>
+    /// <exception cref="StorageException">There is no snapshot, or the disk fails.</exception>
+    public SnapshotMeta FindToSend()
+    {
+        if (List() is [var newest, ..])
+        {
+            return newest;
+        }
+
+        _unreadable = "";
+        throw new StorageException("no snapshots found. The server will take a new snapshot");
     }
 
     private static bool Matches(SnapshotMeta meta, long size, Crc64 checksum) =>

@@ -41,7 +41,7 @@ internal sealed partial class SnapshotSender(
         var isInstalled = false;
         try
         {
-            newest = snapshots.List() is [var first, ..] ? first : throw new StorageException("no snapshots found");
+            newest = snapshots.FindToSend();
             isInstalled = address is not null && await ShipAsync(send, address, group, newest, stopping);
         }
         catch (Exception broken)

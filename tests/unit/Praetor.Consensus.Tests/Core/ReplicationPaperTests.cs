@@ -313,6 +313,17 @@ public sealed class ReplicationPaperTests
         Assert.Equal(RequestEnd.Confirmed, bench.Ended.Single().End);
     }
 
+    /// <summary>Bug: an idle leader chose the voter with the lowest ID, even if that voter was dead.</summary>
+    [Fact]
+    public void Transfer_prefers_the_voter_that_has_responded_last()
+    {
+        var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2).Tick(0.1).Match("c", 2);
+
+        bench.Step(new TransferRequest(null));
+
+        Assert.Equal("c", bench.Only<RaftMessage.TimeoutNow>().To.Value);
+    }
+
     [Fact]
     public void Server_told_to_campaign_does_so_at_once()
     {

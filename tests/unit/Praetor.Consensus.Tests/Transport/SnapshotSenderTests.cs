@@ -18,6 +18,20 @@ public sealed class SnapshotSenderTests : IRaftDialer
     private readonly SimWorld _world = new(1);
     private readonly CoreInbox _inbox = new(new LogMemory(1 << 20, TimeProvider.System));
 
+    /// <summary>Bug: after its snapshot was deleted, a leader took no new one for a waiting follower.</summary>
+    [Fact]
+    public async Task Missing_snapshot_makes_a_new_one_due()
+    {
+        var snapshots = new SnapshotStore(new SimDisk(new Random(1)), "raft", 2);
+        snapshots.Prepare();
+        var sender = new SnapshotSender(snapshots, this, Codec, _inbox, _world, NullLogger.Instance);
+        Assert.False(snapshots.IsNewestDamaged);
+
+        await sender.SendAsync(new(Follower, new Term(1)), "b:8300", ServerConfiguration.Empty, CancellationToken.None);
+
+        Assert.True(snapshots.IsNewestDamaged);
+    }
+
     /// <summary>
     /// F8 (docs: the defects our Raft must not have). Each piece takes less than the time without progress that is
     /// allowed, and all together take several times as long.
