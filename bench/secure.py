@@ -5,6 +5,8 @@
 
 Cases:
   kv_get, health   Reads of one key and of 50 instances, beside nginx with the same bytes over TLS 1.3.
+  limited_token    KV reads and writes with a token that has rules, as a share of the management token's rate.
+                   The goal is 90%.
   services         The server's CPU time for one registration, with 10,000 instances and 1 or 200 watchers of
                    /v1/catalog/services. Each watcher has its own token, and accepts gzip as Go's client does.
 
@@ -96,6 +98,20 @@ def measure_reads(args, case, agents, certificate):
         print(f"{case:9} {name:8} {rate:8.0f}/s  {rate / medians['nginx']:.2f} of nginx  ({len(body)} bytes)")
 
 
+def measure_limited_token(args, agents):
+    for name, agent in agents.items():
+        tokens = (agent.create_token(), "root")
+        for method, lua in ("GET", None), ("PUT", 'wrk.method = "PUT"\nwrk.body = "value"'):
+            rounds = [
+                [wrk(agent.port, args.seconds, "/v1/kv/bench/key", lua=lua, token=token)[0] for token in tokens]
+                for _ in range(args.rounds)
+            ]
+            limited, management = map(statistics.median, zip(*rounds, strict=True))
+            print(
+                f"limited_token {name:8} {method} {limited:8.0f}/s  {limited / management:.0%} of the management token"
+            )
+
+
 def register_instances(agent, services):
     for first in range(0, INSTANCES, 50):
         node = f"host-{first}"
@@ -152,7 +168,7 @@ def main():
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=int, default=4)
     parser.add_argument("--services", type=int, default=1000, help="how many names the instances have")
-    parser.add_argument("--only", default="kv_get,health,services")
+    parser.add_argument("--only", default="kv_get,health,limited_token,services")
     args = parser.parse_args()
     with contextlib.ExitStack() as stack:
         certificate = create_certificate(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -163,6 +179,8 @@ def main():
         for case in args.only.split(","):
             if case == "services":
                 measure_services(args, agents)
+            elif case == "limited_token":
+                measure_limited_token(args, agents)
             else:
                 measure_reads(args, case, agents, certificate)
 
