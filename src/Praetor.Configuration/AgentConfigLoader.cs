@@ -56,7 +56,7 @@ public static class AgentConfigLoader
             return new ConfigOutcome(null, problems, warnings);
         }
 
-        var config = ConfigBuild.Build(raw, input.DevMode, network, problems, warnings);
+        var config = ConfigBuild.Build(raw, input, network, problems, warnings);
         if (problems.Count == 0 && !input.DevMode)
         {
             problems.AddRange(DataDirectoryChecks.All(config.Node.DataDirectory, files));
@@ -94,7 +94,8 @@ public static class AgentConfigLoader
         }
 
         var problems = new List<ConfigProblem>();
-        var built = ConfigBuild.Build(raw, running.DevMode, network, problems, warnings: []);
+        var input = new ConfigInput { DevMode = running.DevMode, RunningAddress = running.Addresses.Advertise };
+        var built = ConfigBuild.Build(raw, input, network, problems, warnings: []);
         // The host's name or addresses may have changed since startup.
         var config = built with
         {

@@ -31,7 +31,13 @@ public sealed record ConfigValidation(bool IsValid, IReadOnlyList<string> Output
             return Rejected(ConfigInput.UnknownFormat);
         }
 
-        var outcome = AgentConfigLoader.Load(new ConfigInput { Paths = paths, Format = format }, files, network);
+        var input = new ConfigInput
+        {
+            Paths = paths,
+            Format = format,
+            IsOnlyValidated = true,
+        };
+        var outcome = AgentConfigLoader.Load(input, files, network);
         return outcome.Config is null ? Rejected($"Config validation failed: {outcome.ErrorText}")
             : quiet ? new ConfigValidation(true, [], [])
             : new ConfigValidation(true, ["Configuration is valid!"], outcome.Warnings);

@@ -1,6 +1,7 @@
 using System.Net;
 using Praetor.Configuration.Keys;
 using Praetor.Configuration.Schema;
+using Praetor.Configuration.Sources;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Configuration.Build;
@@ -8,6 +9,7 @@ namespace Praetor.Configuration.Build;
 /// <summary>Determines which addresses listeners bind and which the agent advertises.</summary>
 internal sealed class AddressBuild(
     ConfigReader read,
+    ConfigInput input,
     PortsConfig ports,
     IHostNetwork network,
     List<ConfigProblem> problems
@@ -115,7 +117,12 @@ internal sealed class AddressBuild(
             return found[0];
         }
 
-        if (found.Count == 0 && bind.IsIPv4() && !JoinsOtherHosts())
+        if (input.RunningAddress is { } running)
+        {
+            return running;
+        }
+
+        if (found.Count == 0 && bind.IsIPv4() && (input.IsOnlyValidated || !JoinsOtherHosts()))
         {
             // A host without a network, such as a sandbox, can still run an agent for local clients. An agent of a
             // cluster fails instead, so that its supervisor restarts it until the host has an address.
@@ -135,7 +142,10 @@ internal sealed class AddressBuild(
         read.Get(AutoConfigKeys.Enabled)
         || read.Get(JoinKeys.RetryJoin)
             .Concat(read.Get(JoinKeys.RetryJoinWan))
-            .Any(static it => !it.StartsWith("127.", StringComparison.Ordinal));
+            .Any(static it =>
+                !it.StartsWith("127.", StringComparison.Ordinal)
+                && !it.Split(':')[0].Equals("localhost", StringComparison.OrdinalIgnoreCase)
+            );
 
     private List<ListenAddress> Listeners(ConfigKey<string> key, string[] client, int port)
     {

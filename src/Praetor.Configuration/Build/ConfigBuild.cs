@@ -2,6 +2,7 @@ using System.Globalization;
 using Praetor.Configuration.Definitions;
 using Praetor.Configuration.Keys;
 using Praetor.Configuration.Schema;
+using Praetor.Configuration.Sources;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
@@ -17,7 +18,7 @@ internal static class ConfigBuild
     /// <summary>Adds every error to <paramref name="problems"/>. The result is valid only if none was added.</summary>
     public static AgentConfig Build(
         RawConfig raw,
-        bool devMode,
+        ConfigInput input,
         IHostNetwork network,
         List<ConfigProblem> problems,
         List<string> warnings
@@ -27,9 +28,9 @@ internal static class ConfigBuild
         warnings.AddRange(IgnoredKeys.Warnings(raw));
         warnings.AddRange(raw.DescribeReplacements());
 
-        var read = new ConfigReader(raw, devMode, new AddressTemplates(network));
+        var read = new ConfigReader(raw, input.DevMode, new AddressTemplates(network));
         var later = new List<ConfigProblem>();
-        var config = ReadParts(raw, read, network, (problems, later), warnings);
+        var config = ReadParts(raw, read, input, network, (problems, later), warnings);
         problems.AddRange(read.Errors.Select(error => new ConfigProblem(error, "")).Where(IsNew(problems)));
 
         // An invalid value was replaced by its default: further errors could name values that no file has.
@@ -72,6 +73,7 @@ internal static class ConfigBuild
     private static AgentConfig ReadParts(
         RawConfig raw,
         ConfigReader read,
+        ConfigInput input,
         IHostNetwork network,
         (List<ConfigProblem>, List<ConfigProblem>) found,
         List<string> warnings
@@ -86,7 +88,7 @@ internal static class ConfigBuild
             DevMode = read.DevMode,
             Node = node,
             Ports = ports,
-            Addresses = new AddressBuild(read, ports, network, problems).Build(),
+            Addresses = new AddressBuild(read, input, ports, network, problems).Build(),
             Join = JoinConfig.Read(read),
             Acl = AclConfig.Read(read),
             Audit = AuditConfig.Read(read, problems, warnings),

@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Configuration.Schema;
 using Praetor.Model.Protos;
 
@@ -27,6 +28,15 @@ public sealed record ConfigInput
     /// The values from <c>auto_config</c>. Null if it is disabled or the servers have not responded yet.
     /// </summary>
     public AutoConfigValues? FromServers { get; init; }
+
+    /// <summary>Whether no agent starts with the result, so that the host needs no address for a cluster.</summary>
+    public bool IsOnlyValidated { get; init; }
+
+    /// <summary>
+    /// The address that the running agent advertises, or null before its start. A reload uses this address if the host
+    /// no longer has exactly one candidate.
+    /// </summary>
+    public IPAddress? RunningAddress { get; init; }
 
     /// <summary>Flags that are lists or maps: the values of files are added after them.</summary>
     internal RawConfig Lists { get; init; } = RawConfig.Empty;

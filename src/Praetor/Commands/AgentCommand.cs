@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Cli.Running;
 using Praetor.Composition;
 using Praetor.Configuration;
@@ -84,8 +85,11 @@ internal sealed class AgentCommand : ICommand
         return await RunAsync(context, config, flags, signals);
     }
 
-    public static ConfigOutcome Load(AgentFlags flags, AutoConfigValues? fromServers = null) =>
-        AgentConfigLoader.Load(flags.Input with { FromServers = fromServers }, new ConfigFiles(), new MachineNetwork());
+    public static ConfigOutcome Load(AgentFlags flags, AutoConfigValues? fromServers = null, IPAddress? running = null)
+    {
+        var input = flags.Input with { FromServers = fromServers, RunningAddress = running };
+        return AgentConfigLoader.Load(input, new ConfigFiles(), new MachineNetwork());
+    }
 
     private static async Task<int> RunAsync(
         CommandContext context,
@@ -102,7 +106,7 @@ internal sealed class AgentCommand : ICommand
             using var log = new AgentLog(output, config.Logging, TimeProvider.System);
             var source = new ConfigSource(
                 flags.Input.Paths,
-                fromServers => Load(flags, fromServers),
+                fromServers => Load(flags, fromServers, config.Addresses.Advertise),
                 reloaded => log.Apply(reloaded.Logging)
             );
             await using var logCheck = new Timer(_ => ExitIfHanging(log));

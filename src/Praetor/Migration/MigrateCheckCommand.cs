@@ -114,7 +114,12 @@ internal sealed class MigrateCheckCommand : ApiCommand
         }
 
         var outcome = AgentConfigLoader.Load(
-            new ConfigInput { Paths = paths, Fragments = _fragments.Value },
+            new ConfigInput
+            {
+                Paths = paths,
+                Fragments = _fragments.Value,
+                IsOnlyValidated = true,
+            },
             _files,
             _network
         );

@@ -337,6 +337,35 @@ public sealed class AddressTests
         Assert.Contains("No private IPv4 address found", outcome.ErrorText, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("localhost")]
+    [InlineData("localhost:8301")]
+    public void Agent_that_joins_only_its_own_host_starts_without_an_address(string target)
+    {
+        var machine = new ScriptedMachine();
+        machine.Interfaces.RemoveAll(one => !one.IsLoopback);
+
+        Assert.Empty(machine.Load("-data-dir=/d", $"-retry-join={target}").Problems);
+    }
+
+    [Fact]
+    public void Configuration_of_a_cluster_is_valid_on_a_host_without_an_address()
+    {
+        var machine = new ScriptedMachine().With("a.json", """{"data_dir": "/d", "retry_join": ["10.0.0.1"]}""");
+        machine.Interfaces.RemoveAll(one => !one.IsLoopback);
+
+        Assert.True(ConfigValidation.Of(["a.json"], "", true, machine, machine).IsValid);
+    }
+
+    /// <summary>Bug: every reload failed after Docker had added its bridge.</summary>
+    [Fact]
+    public void Reload_succeeds_after_the_host_has_got_a_second_private_address()
+    {
+        var running = ScriptedMachine.Accept("a.json", "{}");
+
+        Assert.Empty(AgentConfigLoader.Reloaded(running, running, Machine(), isAutomatic: false).Problems);
+    }
+
     [Fact]
     public void Sockets_and_several_addresses_are_listened_on_in_order()
     {
