@@ -14,6 +14,7 @@ internal static class NodeKeys
             "The name of the node, which must be unique in the datacenter. The default is the host name."
         )
         .Flag("node")
+        .Explain("The name can have up to 512 characters.")
         .HasEffect();
 
     public static readonly ConfigKey<string> Id = Keys.Text(
@@ -46,7 +47,7 @@ internal static class NodeKeys
             "The name of the datacenter that the agent belongs to."
         )
         .Flag("datacenter")
-        .Explain("An empty value is an error.")
+        .Explain("The name can have up to 200 characters. An empty value is an error.")
         .HasEffect();
 
     public static readonly ConfigKey<string> PrimaryDatacenter = Keys.Text(
@@ -186,7 +187,8 @@ internal static class NodeKeys
     public static readonly ConfigKey<bool> AutoReload = Keys.Bool(
             "auto_reload_config",
             false,
-            "Reloads the configuration automatically when a configuration file changes."
+            "Reloads the configuration automatically when a configuration file changes. The TLS verification "
+                + "settings, such as verify_incoming, are not reloaded automatically."
         )
         .Flag("auto-reload-config")
         .HasEffect();
