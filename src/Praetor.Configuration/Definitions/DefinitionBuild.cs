@@ -46,6 +46,11 @@ internal static class DefinitionBuild
                 yield return $"Invalid weight definition for service {name}: {wrongWeights}";
             }
 
+            foreach (var mode in ListInvalidGatewayModes(service))
+            {
+                yield return $"Invalid Mesh Gateway Mode: {GoQuote.Quote(mode)}";
+            }
+
             var port = service.Get(ServiceDefinitionKeys.Port);
             var ports = ServiceConversion.PortsOf(service);
             if (NamedPorts.Validate(port, ports) is { } wrongPorts)
@@ -118,6 +123,16 @@ internal static class DefinitionBuild
                 yield return ($"{name} (sidecar_service)", service.Get(ServiceDefinitionKeys.Sidecar));
             }
         }
+    }
+
+    private static IEnumerable<string> ListInvalidGatewayModes(RawConfig service)
+    {
+        var proxy = service.Has(ServiceDefinitionKeys.Proxy) ? service.Get(ServiceDefinitionKeys.Proxy) : RawConfig.Empty;
+        return proxy
+            .Get(ProxyKeys.Upstreams)
+            .Select(static it => it.Get(UpstreamKeys.MeshGatewayMode))
+            .Prepend(proxy.Get(ProxyKeys.MeshGatewayMode))
+            .Where(static mode => mode is not ("" or "none" or "local" or "remote"));
     }
 
     private static IEnumerable<string> Rejections(ServiceDefinition service)

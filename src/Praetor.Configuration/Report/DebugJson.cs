@@ -69,12 +69,13 @@ internal static class DebugJson
         foreach (var (name, value) in map)
         {
             json.WritePropertyName(name);
-            // Unlike Consul, also hide the headers of checks and watches, because they often contain credentials.
+            // Unlike Consul, also hide the requests of checks and watches, because they often contain credentials.
             Write(
                 json,
                 value,
                 hides
                     || name.Equals("header", StringComparison.OrdinalIgnoreCase)
+                    || (name is "Body" && value is string { Length: > 0 })
                     || (IsSecret(name) && value is not IReadOnlyDictionary<string, object?>)
             );
         }

@@ -86,7 +86,7 @@ public sealed class DebugConfigTests
                 telemetry { circonus_api_token = "PRIVATE" }
                 service {
                   name = "shown-service", token = "PRIVATE", meta { api_key = "PRIVATE" }
-                  check { http = "http://h", interval = "1s", header { Authorization = ["PRIVATE"] } }
+                  check { http = "http://h", interval = "1s", body = "PRIVATE", header { Authorization = ["PRIVATE"] } }
                   connect { sidecar_service { token = "PRIVATE" } }
                 }
                 check { name = "shown-check", ttl = "1s", token = "PRIVATE" }

@@ -178,6 +178,8 @@ public sealed class DefinitionTests
     [Theory]
     [InlineData("weights { passing = 0 }", "Invalid weight definition for service web (sidecar_service)")]
     [InlineData("""meta { "a b" = "c" }""", "invalid meta for service web (sidecar_service)")]
+    [InlineData("""proxy { mesh_gateway { mode = "Local" } }""", "Invalid Mesh Gateway Mode: \"Local\"")]
+    [InlineData("""proxy { upstreams = [{ mesh_gateway { mode = "x" } }] }""", "Invalid Mesh Gateway Mode: \"x\"")]
     [InlineData("""check { tcp = "a:1" }""", "Interval must be > 0")]
     public void Sidecar_is_validated_like_a_service(string sidecar, string error)
     {

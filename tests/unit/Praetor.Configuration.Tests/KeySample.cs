@@ -15,6 +15,8 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["config_entries.bootstrap"] = """[{"Kind": "service-defaults", "Name": "web"}]""",
         ["raft_protocol"] = "3",
         ["services[].kind"] = "\"mesh-gateway\"",
+        ["services[].proxy.mesh_gateway.mode"] = "\"local\"",
+        ["services[].proxy.upstreams[].mesh_gateway.mode"] = "\"local\"",
         ["watches"] = """[{"type": "key", "key": "k", "args": ["x"]}]""",
         ["tls.defaults.tls_cipher_suites"] = "\"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256\"",
         ["tls.internal_rpc.tls_cipher_suites"] = "\"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256\"",
