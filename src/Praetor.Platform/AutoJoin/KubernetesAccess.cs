@@ -84,7 +84,10 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         var cluster = config.Clusters?.FirstOrDefault(it => it?.Name == context?.Cluster)?.ClusterEndpoint;
         var user =
             config.Users?.FirstOrDefault(it => it?.Name == context?.User)?.UserCredentials ?? new UserCredentials();
-        if (cluster is null || !Uri.TryCreate(cluster.Server, UriKind.Absolute, out var server))
+        // As in Consul, a server without a scheme uses HTTP. The token is not sent there, because it would be readable.
+        var hasScheme = cluster?.Server?.Contains("://", StringComparison.Ordinal) == true;
+        var address = (hasScheme ? "" : "http://") + cluster?.Server;
+        if (cluster is null || !Uri.TryCreate(address, UriKind.Absolute, out var server))
         {
             throw new AutoJoinException($"discover-k8s: {file} names no server for its current context");
         }
@@ -98,7 +101,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
                 ? null
                 : OwnCertificate.FromPem(certificate, PemOf(user.ClientKeyData, user.ClientKey) ?? ""),
         };
-        return new KubernetesAccess(server, tls, user.Token ?? "");
+        return new KubernetesAccess(server, tls, hasScheme ? user.Token ?? "" : "");
 
         // A relative path starts at the directory of the kubeconfig.
         string? PemOf(string? base64, string? path) =>

@@ -83,6 +83,21 @@ public sealed class KubernetesAccessTests : IDisposable
         Assert.EndsWith($"config {reason}", rejected.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Server_without_a_scheme_uses_HTTP_and_gets_no_token()
+    {
+        var access = Find(
+            """
+            current-context: c
+            contexts: [{name: c, context: {cluster: k, user: u}}]
+            clusters: [{name: k, cluster: {server: "localhost:9000"}}]
+            users: [{name: u, user: {token: T}}]
+            """
+        );
+
+        Assert.Equal((new Uri("http://localhost:9000"), ""), (access.Server, access.Token));
+    }
+
     public void Dispose() => _directory.Delete(recursive: true);
 
     private KubernetesAccess Find(string text)
