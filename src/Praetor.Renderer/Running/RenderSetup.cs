@@ -13,9 +13,19 @@ namespace Praetor.Renderer.Running;
 /// </summary>
 internal sealed class RenderSetup
 {
-    /// <exception cref="RendererException">The source of a template cannot be read.</exception>
+    /// <exception cref="RendererException">A setting is invalid, or a template's source cannot be read.</exception>
     public RenderSetup(RendererFlags flags, SettingValues values, Stream standardOutput, TimeProvider time, ILogger log)
     {
+        var prefix = values.Text("deduplicate.prefix").Trim('/');
+        var isInvalid = prefix.Length > 0 && Array.Exists(prefix.Split('/'), static it => it is "" or "." or "..");
+        if (isInvalid && !flags.IsOnce && values.IsOn("deduplicate"))
+        {
+            throw new RendererException(
+                "deduplicate.prefix must not contain two slashes in a row, or the segment '.' or '..'",
+                ExitCode.BadConfiguration
+            );
+        }
+
         (Flags, Values, StandardOutput, Time) = (flags, values, standardOutput, time);
         Consul = ServerSettings.OfConsul(
             values,

@@ -55,7 +55,7 @@ internal static class ServerSettings
         var usesTls = isOn && (server == "consul" || !address.Contains("://", StringComparison.Ordinal));
         return inherited with
         {
-            Address = address,
+            Address = address.Length == 0 && server == "consul" ? inherited.Address : address,
             UseTls = usesTls,
             Tls = TlsOf($"{server}.ssl", values, inherited.Tls),
             Connections = ConnectionsOf(

@@ -120,8 +120,10 @@ internal sealed class SettingFile
 
         return block.Find("enabled") is TruthNode { Value: false } || block.Find("min") is not { } min
             ? default
-            : WaitRange.Parse(block.Find("max") is { } max ? $"{ReadText(min)}:{ReadText(max)}" : ReadText(min));
+            : WaitRange.Parse(block.Find("max") is { } max ? $"{ReadWait(min)}:{ReadWait(max)}" : ReadWait(min));
     }
+
+    private static string ReadWait(ValueNode node) => node is NumberNode ? $"{GoValue.Show(node)}ns" : ReadText(node);
 
     private static string ReadText(ValueNode node) =>
         node is TextNode text ? text.Text : throw Mismatch("string", node);

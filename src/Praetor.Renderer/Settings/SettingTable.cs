@@ -278,7 +278,7 @@ internal static class SettingTable
                 "consul-template/dedup/",
                 "The KV prefix under which the locks and the shared results are stored."
             ),
-            new("deduplicate.ttl", Duration, "15s", "The TTL of a lock's session."),
+            new("deduplicate.ttl", Duration, "15s", "The TTL of a lock's session. It is kept between 10s and 24h."),
             new("deduplicate.max_stale", Duration, "2s", "Works like max_stale, for reads of the shared results."),
             new(
                 "deduplicate.block_query_wait",

@@ -22,6 +22,9 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
 {
     // The servers reject a shorter TTL, and a session without a TTL would keep the lock of a dead process.
     private static readonly TimeSpan TtlMin = TimeSpan.FromSeconds(10);
+
+    // The servers reject a longer TTL.
+    private static readonly TimeSpan TtlMax = TimeSpan.FromHours(24);
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(15));
 
     private readonly string _key = KeyOf(servers.Settings.Text("deduplicate.prefix"), text);
@@ -71,10 +74,11 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
     /// </summary>
     public async Task RunAsync(ChannelWriter<RenderEvent> inbox, CancellationToken stopping)
     {
+        var ttl = servers.Settings.Duration("deduplicate.ttl");
         var settings = new LockSettings
         {
             SessionName = "Consul-Template de-duplication",
-            SessionTtl = servers.Settings.Duration("deduplicate.ttl") is var ttl && ttl > TtlMin ? ttl : TtlMin,
+            SessionTtl = TimeSpan.FromTicks(Math.Clamp(ttl.Ticks, TtlMin.Ticks, TtlMax.Ticks)),
             LockDelay = TimeSpan.FromMilliseconds(1),
             MonitorRetries = 3,
         };

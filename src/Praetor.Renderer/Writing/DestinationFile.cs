@@ -101,7 +101,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
             try
             {
                 WriteNew(temporary, content, exists);
-                if (exists && settings.KeepsBackup)
+                if (exists && settings is { KeepsBackup: true, Validation: null })
                 {
                     HostPath.LinkOrCopy(Target, $"{Target}.bak");
                 }
@@ -131,8 +131,17 @@ internal sealed class DestinationFile(TemplateSettings settings)
             DurableWrites.SyncDirectory(DirectoryPath);
         });
 
-    /// <summary>Deletes the old file after the new one has been accepted.</summary>
-    public void Keep() => Change(() => File.Delete(Previous));
+    /// <summary>Deletes the old file, or makes it the backup, after the new one has been accepted.</summary>
+    public void Keep() =>
+        Change(() =>
+        {
+            if (settings.KeepsBackup && File.Exists(Previous))
+            {
+                HostPath.LinkOrCopy(Previous, $"{Target}.bak");
+            }
+
+            File.Delete(Previous);
+        });
 
     /// <summary>
     /// Undoes <see cref="Replace"/>. It restores the old file, or deletes the new file if there was no old one.
@@ -188,6 +197,11 @@ internal sealed class DestinationFile(TemplateSettings settings)
         if (Target.Length == 0)
         {
             throw new IOException("missing destination");
+        }
+
+        if (Path.EndsInDirectorySeparator(settings.Destination))
+        {
+            throw new IOException("the destination must name a file, but it ends with a slash");
         }
 
         if (!Directory.Exists(DirectoryPath))

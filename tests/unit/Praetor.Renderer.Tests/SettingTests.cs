@@ -1,6 +1,9 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Renderer.Running;
 using Praetor.Renderer.Settings;
 using Praetor.RestClient;
 using Praetor.TestKit.Documentation;
+using Praetor.TestKit.Simulation;
 using Xunit;
 
 namespace Praetor.Renderer.Tests;
@@ -78,6 +81,34 @@ public sealed class SettingTests
 
         Assert.Equal(names, ignored);
         Assert.Equal((false, true), (values.Truth("vault.unwrap_token"), values.Truth("vault.ssl.verify")));
+    }
+
+    [Fact]
+    public void Empty_address_of_Consul_does_not_replace_the_inherited_address()
+    {
+        var values = Read([], ("CT_LOCAL_CONFIG", """consul { address = "" }"""));
+
+        Assert.Equal("a:1", ServerSettings.OfConsul(values, new ClientSettings { Address = "a:1" }).Address);
+    }
+
+    [Fact]
+    public void Wait_accepts_numbers_as_other_durations_do() =>
+        Assert.Equal(TimeSpan.Zero, SettingFile.Read("wait { min = 0 max = 0 }").Get<WaitRange>("wait").Max);
+
+    [Theory]
+    [InlineData("a//b")]
+    [InlineData("a/../b")]
+    public void Deduplication_prefix_that_is_not_a_clean_path_is_rejected(string prefix)
+    {
+        var values = SettingFile.Read($$"""deduplicate { prefix = "{{prefix}}" }""");
+        var flags = new RendererFlags();
+        flags.Parse([]);
+
+        var rejected = Assert.Throws<RendererException>(() =>
+            new RenderSetup(flags, values, Stream.Null, new SimWorld(seed: 1), NullLogger.Instance)
+        );
+
+        Assert.Equal(ExitCode.BadConfiguration, rejected.Code);
     }
 
     [Fact]
