@@ -127,7 +127,9 @@ internal static class DefinitionBuild
 
     private static IEnumerable<string> ListInvalidGatewayModes(RawConfig service)
     {
-        var proxy = service.Has(ServiceDefinitionKeys.Proxy) ? service.Get(ServiceDefinitionKeys.Proxy) : RawConfig.Empty;
+        var proxy = service.Has(ServiceDefinitionKeys.Proxy)
+            ? service.Get(ServiceDefinitionKeys.Proxy)
+            : RawConfig.Empty;
         return proxy
             .Get(ProxyKeys.Upstreams)
             .Select(static it => it.Get(UpstreamKeys.MeshGatewayMode))

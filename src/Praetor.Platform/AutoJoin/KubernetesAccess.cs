@@ -84,7 +84,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         var cluster = config.Clusters?.FirstOrDefault(it => it?.Name == context?.Cluster)?.ClusterEndpoint;
         var user =
             config.Users?.FirstOrDefault(it => it?.Name == context?.User)?.UserCredentials ?? new UserCredentials();
-        // As in Consul, a server without a scheme uses HTTP. The token is not sent there, because it would be readable.
+        // As in Consul, a server without a scheme uses HTTP. The token is left out, because it would be readable.
         var hasScheme = cluster?.Server?.Contains("://", StringComparison.Ordinal) == true;
         var address = (hasScheme ? "" : "http://") + cluster?.Server;
         if (cluster is null || !Uri.TryCreate(address, UriKind.Absolute, out var server))
