@@ -1,3 +1,4 @@
+using Praetor.Acl.Rules;
 using Praetor.Foundation.Ids;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Acl;
@@ -24,7 +25,8 @@ internal sealed partial class MachineHandlers
             return TurnedOff;
         }
 
-        var keepsToken = IsAgentToken(node.AgentToken, request.Node);
+        // The token is found in any case of the name, but it permits only the name in lowercase.
+        var keepsToken = ObjectNames.IsIdentity(request.Node) && IsAgentToken(node.AgentToken, request.Node);
         var fault = keepsToken ? ValidateAddress(request.Node, node) : Authorize(request, store.View());
         if ((fault ?? ValidateCluster(request.IsServer, node)) is { } rejection)
         {

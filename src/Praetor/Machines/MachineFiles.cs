@@ -96,6 +96,7 @@ internal sealed partial record MachineFiles
             {
                 Datacenter = token.Datacenter,
                 Domain = domain,
+                AgentToken = "rehearsal",
                 AuthorityKey = token.IsForServers ? "\n" : "",
             },
             "\n"
@@ -161,6 +162,13 @@ internal sealed partial record MachineFiles
         if (OverriddenIn(config, admission) is { } key)
         {
             throw new CommandException($"Another file in {ConfigDir} overrides {key} of {Settings}.");
+        }
+
+        if (config.Acl.Agent != admission.AgentToken)
+        {
+            throw new CommandException(
+                $"Another file in {ConfigDir} overrides the agent token. Remove acl.tokens.agent from that file."
+            );
         }
 
         if (config is { Node.Server: true, Acl.DefaultToken.Length: > 0 })

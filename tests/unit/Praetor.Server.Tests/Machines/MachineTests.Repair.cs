@@ -29,6 +29,17 @@ public sealed partial class MachineTests
         Assert.Matches("^Permission denied", (await RepairAsync("", "web", new())).Error?.Text);
     }
 
+    /// <summary>Bug: the node kept a token that did not permit its new name.</summary>
+    [Fact]
+    public async Task Repair_cannot_change_the_case_of_the_node_name()
+    {
+        var own = (await JoinAsync(ForClients, "web")).Value;
+
+        var repaired = await RepairAsync(ForClients, "WEB", new() { AgentToken = own.AgentToken });
+
+        Assert.Matches("lowercase letters", repaired.Error?.Text);
+    }
+
     [Theory]
     [InlineData("web", false)]
     [InlineData("web", true)]
