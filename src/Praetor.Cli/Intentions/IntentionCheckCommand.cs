@@ -11,6 +11,8 @@ internal sealed class IntentionCheckCommand : ApiCommand
     public IntentionCheckCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) { }
 
+    private protected override int FlagErrorExitCode => Undecided;
+
     protected override string Usage => "praetor intention check [options] SRC DST";
 
     protected override string Description =>

@@ -66,6 +66,13 @@ internal sealed class IntentionGetCommand : ApiCommand
         var created = intention
             .CreatedAt.ToDateTimeOffset()
             .ToString("dddd, dd-MMM-yy HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
+        // An intention from a config entry has no creation time.
+        string[][] creation = intention.CreatedAt.IsZero
+            ? []
+            :
+            [
+                ["Created At:", created],
+            ];
         string[][] optional =
         [
             ["Action:", intention.Action],
@@ -80,7 +87,7 @@ internal sealed class IntentionGetCommand : ApiCommand
             ["Destination:", IntentionText.DestinationOf(intention)],
             .. optional.Where(static row => row[1].Length > 0),
             .. meta ?? [],
-            ["Created At:", created],
+            .. creation,
         ]);
         return intention.Permissions is { Count: > 0 } permissions
             ? $"{table}Permissions:\n{Encoding.UTF8.GetString(GoJson.EncodeList(permissions, GoJson.Pretty))}\n"

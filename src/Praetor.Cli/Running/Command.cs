@@ -24,6 +24,9 @@ public abstract class Command : ICommand
     /// </summary>
     protected virtual bool RepeatsFlagError => false;
 
+    /// <summary>The exit code after an unknown or invalid flag.</summary>
+    private protected virtual int FlagErrorExitCode => ExitCodes.Failure;
+
     /// <summary>
     /// Whether the command waits for other such commands on this host. A command that compares what exists before it
     /// changes something needs this, and reports a <see cref="CommandOutcome"/>.
@@ -73,7 +76,7 @@ public abstract class Command : ICommand
             case FlagOutcome.Rejected:
                 context.Error.WriteFailure(Flags.Error);
                 context.Error.Write(context.Named(Help));
-                return RepeatsFlagError ? Fail(context, $"Error parsing flags: {Flags.Error}") : ExitCodes.Failure;
+                return RepeatsFlagError ? Fail(context, $"Error parsing flags: {Flags.Error}") : FlagErrorExitCode;
             default:
                 return null;
         }
