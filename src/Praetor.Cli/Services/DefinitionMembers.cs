@@ -48,6 +48,6 @@ internal static class DefinitionMembers
 
     private static ObjectEntry DefaultWeight(string key) => new(key, default, new NumberNode(default, 1, 1));
 
-    private static bool IsNamed(ObjectEntry entry, string name) =>
+    public static bool IsNamed(ObjectEntry entry, string name) =>
         string.Equals(entry.Key, name, StringComparison.OrdinalIgnoreCase);
 }

@@ -1,5 +1,6 @@
 using Praetor.Cli.Running;
 using Praetor.Foundation.Hcl;
+using static Praetor.Cli.Services.DefinitionMembers;
 
 namespace Praetor.Cli.Services;
 
@@ -52,7 +53,4 @@ internal static class ServiceDefinitionFile
         new(TextOf(node, "name"), TextOf(node, "id"), DefinitionJson.Of(node));
 
     private static string TextOf(ObjectNode node, string key) => node.Find(key) is TextNode text ? text.Text : "";
-
-    private static bool IsNamed(ObjectEntry entry, string name) =>
-        string.Equals(entry.Key, name, StringComparison.OrdinalIgnoreCase);
 }

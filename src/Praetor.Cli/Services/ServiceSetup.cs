@@ -216,7 +216,10 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             $"Change it with `{kind.Command} update`, or first run `{kind.Command} remove {id}`."
                 + (kind == SetupKind.Service ? " To add another instance, pass -id." : "")
         );
-        return CommandOutcome.Unchanged($"the {kind.Noun} {id} already exists on {found.Node}.");
+        var advice = (wanted as NewService)?.CheckUrl() is { UserInfo.Length: > 0 }
+            ? $" The credentials in -check were not compared. To change them, use `{kind.Command} update`."
+            : "";
+        return CommandOutcome.Unchanged($"the {kind.Noun} {id} already exists on {found.Node}.{advice}");
     }
 
     private async Task<RegisteredInstance> ReadInstanceAsync(

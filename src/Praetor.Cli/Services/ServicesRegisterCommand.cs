@@ -88,6 +88,11 @@ internal sealed class ServicesRegisterCommand : ApiCommand
             }
         }
 
+        if (definitions.Count == 0)
+        {
+            context.Error.WriteLine("Warning: Nothing was registered, because no file has a \"service\" block.");
+        }
+
         return RequestAsync(
             context,
             "Error registering service",

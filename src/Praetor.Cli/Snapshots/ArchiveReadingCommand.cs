@@ -44,9 +44,15 @@ internal abstract class ArchiveReadingCommand : Command
                 return await reading;
             }
 
+            var metaPath = Path.Combine(Path.GetDirectoryName(path) ?? "", MetaName);
+            var meta = ArchiveMeta.Parse(await HostFile.ReadAllBytesAsync(metaPath, cancellationToken));
+            if (file.CanSeek && file.Length != meta.Size)
+            {
+                throw new SnapshotArchiveException($"{StateName} does not have the size that {MetaName} specifies");
+            }
+
             await file.CopyToAsync(state, cancellationToken);
-            var meta = Path.Combine(Path.GetDirectoryName(path) ?? "", MetaName);
-            return ArchiveMeta.Parse(await HostFile.ReadAllBytesAsync(meta, cancellationToken));
+            return meta;
         }
         catch (Exception damaged) when (damaged is SnapshotArchiveException or WireFormatException)
         {

@@ -68,6 +68,7 @@ internal sealed class SnapshotSaveCommand : ApiCommand
             CultureInfo.InvariantCulture,
             $"{path}.unverified.tmp{context.Clock.GetUtcNow().Ticks % 10_000_000_000}"
         );
+        var isVerified = false;
         using var interrupted = new EndSignal(context, cancellationToken);
         try
         {
@@ -82,6 +83,7 @@ internal sealed class SnapshotSaveCommand : ApiCommand
             }
 
             var meta = await VerifyAsync(context, unfinished, interrupted.Token);
+            isVerified = true;
             File.Move(HostPath.ResolveParents(unfinished), HostPath.ResolveParents(path), overwrite: true);
             context.Output.WriteLine(
                 string.Create(CultureInfo.InvariantCulture, $"Saved and verified snapshot to index {meta.Index}")
@@ -94,7 +96,12 @@ internal sealed class SnapshotSaveCommand : ApiCommand
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            return Fail(context, $"Error writing unverified snapshot file: {FileFailure.Opening(unfinished, failure)}");
+            return Fail(
+                context,
+                isVerified
+                    ? $"Error renaming the snapshot file to {path}: {failure.Message}"
+                    : $"Error writing unverified snapshot file: {FileFailure.Opening(unfinished, failure)}"
+            );
         }
         catch (OperationCanceledException) when (interrupted.Token.IsCancellationRequested)
         {

@@ -23,6 +23,15 @@ public sealed class ServiceFileTests : IDisposable
     }
 
     [Fact]
+    public async Task Register_warns_if_no_file_defines_a_service()
+    {
+        var run = await CliRun.OfAsync(["services", "register", Write("web.json", """{"servce":{"name":"web"}}""")]);
+
+        Assert.Equal(0, run.Exit);
+        Assert.StartsWith("Warning: Nothing was registered", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task HCL_blocks_become_objects_and_names_lose_their_underscores()
     {
         var run = await RegisterAsync(

@@ -71,6 +71,16 @@ public sealed class ServiceSetupTests : IDisposable
     }
 
     [Fact]
+    public async Task Repeated_add_says_that_it_cannot_compare_the_credentials_of_a_check()
+    {
+        await AddAsync(Web with { Check = "http://user:old@localhost:8080/health" });
+
+        var outcome = await AddAsync(Web with { Check = "http://user:new@localhost:8080/health" });
+
+        Assert.Contains("The credentials in -check were not compared", outcome.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Add_names_each_difference_and_keeps_the_existing_service()
     {
         await AddAsync();

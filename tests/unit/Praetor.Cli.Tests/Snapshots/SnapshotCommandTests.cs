@@ -33,6 +33,24 @@ public sealed class SnapshotCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Inspect_rejects_a_truncated_state_file()
+    {
+        var path = Path.Combine(_directory.FullName, "state.bin");
+        await File.WriteAllTextAsync(path, "");
+        await File.WriteAllTextAsync(
+            Path.Combine(_directory.FullName, "meta.json"),
+            """{"ID":"a","Size":9,"Index":1,"Term":1,"Version":1}"""
+        );
+
+        var run = await CliRun.OfAsync(["snapshot", "inspect", path]);
+
+        Assert.Equal(
+            (1, "Error reading snapshot: state.bin does not have the size that meta.json specifies\n"),
+            (run.Exit, run.Error)
+        );
+    }
+
+    [Fact]
     public async Task Inspect_shows_what_an_archive_holds()
     {
         var run = await CliRun.OfAsync(["snapshot", "inspect", Archive]);
@@ -146,6 +164,17 @@ public sealed class SnapshotCommandTests : IDisposable
         Assert.StartsWith("Error verifying snapshot file: ", broken.Error, StringComparison.Ordinal);
         Assert.Equal(["a.snap"], _directory.EnumerateFileSystemInfos().Select(static it => it.Name));
         Assert.Equal(bytes, await File.ReadAllBytesAsync(path));
+    }
+
+    [Fact]
+    public async Task Save_to_a_directory_reports_that_the_rename_failed()
+    {
+        var path = _directory.CreateSubdirectory("backups").FullName;
+        var run = await CliRun.OfAsync(
+            ["snapshot", "save", path],
+            [new Exchange("GET /v1/snapshot", HttpStatusCode.OK, "") { Bytes = await File.ReadAllBytesAsync(Archive) }]
+        );
+        Assert.StartsWith($"Error renaming the snapshot file to {path}: ", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
