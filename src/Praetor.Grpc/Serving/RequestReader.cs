@@ -27,6 +27,9 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
 
     private static readonly Status Late = new(StatusCode.DeadlineExceeded, "the request has not arrived in time");
 
+    // The code is not ResourceExhausted, because clients retry that code as an overload.
+    private static readonly Status TooLong = new(StatusCode.Internal, "the request is too long for this method");
+
     private bool _isFirst = true;
 
     PipeReader IRequestBodyPipeFeature.Reader => this;
@@ -117,7 +120,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
         if (!isAccepted || (missing > 0 && result.IsCompleted) || (missing < 0 && !isStream))
         {
             body.AdvanceTo(result.Buffer.End);
-            throw new RpcException(CallStatuses.Malformed);
+            throw new RpcException(hasPrefix && (uint)length > lengthMax ? TooLong : CallStatuses.Malformed);
         }
 
         return missing <= 0 && (isStream || result.IsCompleted);

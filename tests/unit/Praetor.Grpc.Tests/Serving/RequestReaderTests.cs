@@ -74,7 +74,10 @@ public sealed class RequestReaderTests : IAsyncDisposable
     [InlineData(Each, EchoServer.LengthMax + 1)]
     [InlineData(Once, -1)]
     public async Task Message_above_the_limit_of_its_method_is_not_read(string path, int length) =>
-        Assert.Equal(Malformed, await _server.SendAsync(path, EchoServer.Prefix(length), isEnded: false));
+        Assert.Equal(
+            "13 the request is too long for this method",
+            await _server.SendAsync(path, EchoServer.Prefix(length), isEnded: false)
+        );
 
     [Theory]
     [InlineData(Once, "")]
