@@ -9,7 +9,7 @@ namespace Praetor.Http.Exchanges;
 internal sealed class QueryParameters
 {
     // No route of the API knows more than a dozen parameters; repeated ones are tags and node metadata.
-    private const int ParametersMax = 1_000;
+    public const int ParametersMax = 1_000;
 
     private readonly List<KeyValuePair<string, string>> _parameters = [];
 
@@ -17,8 +17,11 @@ internal sealed class QueryParameters
     // absent.
     private ulong _initials;
 
+    /// <summary>Whether no further parameter fits. After a failure, it means that the query has too many.</summary>
+    public bool IsFull => _parameters.Count == ParametersMax;
+
     /// <summary>
-    /// Replaces the parameters with those of a query string. Returns false if the string is malformed.
+    /// Replaces the parameters with those of a query string. Returns false if the string is malformed or has too many.
     /// </summary>
     public bool TryParse(string query)
     {
@@ -81,7 +84,7 @@ internal sealed class QueryParameters
     private bool TryAdd(ReadOnlySpan<char> pair)
     {
         // Go rejects semicolons, which used to separate pairs.
-        if (pair.Contains(';') || _parameters.Count == ParametersMax)
+        if (pair.Contains(';') || IsFull)
         {
             return false;
         }

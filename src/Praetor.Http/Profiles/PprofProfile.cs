@@ -1,5 +1,5 @@
-using System.IO.Compression;
 using Google.Protobuf;
+using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Profiles;
 
@@ -46,17 +46,6 @@ internal sealed record PprofProfile(string Type, string Unit, IReadOnlyList<(str
             );
         }
 
-        return Compress(profile.ToByteArray());
-    }
-
-    private static byte[] Compress(ReadOnlySpan<byte> bytes)
-    {
-        using var compressed = new MemoryStream();
-        using (var gzip = new GZipStream(compressed, CompressionLevel.Fastest))
-        {
-            gzip.Write(bytes);
-        }
-
-        return compressed.ToArray();
+        return GzipEncoder.EncodeWhole(profile.ToByteArray());
     }
 }

@@ -34,6 +34,11 @@ internal sealed partial class ApiApplication(
             + $"at least {HttpServer.BodyRateMin.BytesPerSecond} bytes a second are required"
     );
 
+    private static readonly string TooManyParameters = string.Create(
+        CultureInfo.InvariantCulture,
+        $"The request has more than {QueryParameters.ParametersMax} query parameters"
+    );
+
     private readonly RequestLog _requests = new(TimeProvider.System, logger);
 
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
@@ -159,7 +164,10 @@ internal sealed partial class ApiApplication(
     {
         if (!RequestTarget.TryParse(exchange.RawTarget, out var target))
         {
-            return exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, "400 Bad Request");
+            // Load balancers use `OPTIONS *` as a health check (RFC 9110, section 9.3.7).
+            return exchange.RawTarget == "*" && HttpMethods.IsOptions(exchange.Method)
+                ? exchange.RespondAsync(StatusCodes.Status200OK)
+                : exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, "400 Bad Request");
         }
 
         exchange.Target = target;
@@ -236,7 +244,9 @@ internal sealed partial class ApiApplication(
         if (!exchange.Query.TryParse(exchange.Target.Query))
         {
             exchange.Headers[ErrorCodes.Header] = RpcErrorCode.Invalid.Name;
-            return exchange.RespondAsync(StatusCodes.Status500InternalServerError);
+            return exchange.Query.IsFull
+                ? exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, TooManyParameters)
+                : exchange.RespondAsync(StatusCodes.Status500InternalServerError);
         }
 
         if (AccessRules.BypassesBlock(route, exchange.Query, settings.BlockedPrefixes))

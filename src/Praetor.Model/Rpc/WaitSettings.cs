@@ -10,10 +10,13 @@ public readonly record struct WaitSettings(TimeSpan Default, TimeSpan Max)
     /// <summary>The requested wait time within the limits.</summary>
     public TimeSpan Limit(GoDuration requested)
     {
-        var wait = requested.ToTimeSpan();
-        return wait <= TimeSpan.Zero ? Default
-            : wait > Max ? Max
-            : wait;
+        if (requested <= GoDuration.Zero)
+        {
+            return Default;
+        }
+
+        // A wait of less than one tick (100 ns) is rounded up.
+        return TimeSpan.FromTicks(Math.Min(Math.Max(requested.ToTimeSpan().Ticks, 1), Max.Ticks));
     }
 
     /// <summary>

@@ -33,6 +33,30 @@ public sealed class HttpServerTests
         Assert.Equal("method POST not allowed", await response.Content.ReadAsStringAsync());
     }
 
+    [Fact]
+    public async Task Options_request_for_the_whole_server_succeeds()
+    {
+        await using var server = await RunningServer.StartAsync(Routes);
+        using var client = new TcpClient();
+        await client.ConnectAsync(server.Address);
+
+        await client.Client.SendAsync("OPTIONS * HTTP/1.1\r\nHost: a\r\n\r\n"u8.ToArray());
+        var bytes = new byte[12];
+        await client.GetStream().ReadExactlyAsync(bytes);
+
+        Assert.Equal("HTTP/1.1 200", Encoding.ASCII.GetString(bytes));
+    }
+
+    [Fact]
+    public async Task Too_many_query_parameters_are_rejected_with_the_limit()
+    {
+        await using var server = await RunningServer.StartAsync(Routes);
+        using var response = await server.Client.GetAsync("/v1/big?" + string.Join('&', Enumerable.Repeat("a", 1_001)));
+
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Equal("The request has more than 1000 query parameters", await response.Content.ReadAsStringAsync());
+    }
+
     [Theory]
     [InlineData("/v1/nope", "Invalid URL path: not a recognized HTTP API endpoint\n")]
     [InlineData("/nope", "Invalid URL path: if attempting to use the HTTP API, ensure the path starts with '/v1/'\n")]

@@ -17,6 +17,13 @@ public sealed class WaitSettingsTests
         Assert.Equal(TimeSpan.FromSeconds(seconds), settings.Limit(GoDuration.FromSeconds(requested)));
     }
 
+    [Fact]
+    public void Wait_of_one_nanosecond_does_not_select_the_default()
+    {
+        var settings = new WaitSettings(Default: TimeSpan.FromSeconds(300), Max: TimeSpan.FromSeconds(600));
+        Assert.Equal(TimeSpan.FromTicks(1), settings.Limit(new GoDuration(1)));
+    }
+
     [Theory]
     [InlineData(0, 32)]
     [InlineData(0.5, 33)]
