@@ -234,8 +234,10 @@ internal sealed partial class CatalogWriter(
     {
         var settled = register.Service is { } service ? view.MarkSynced(service, rejection) : view;
         settled = register.Checks.Aggregate(settled, (rest, check) => rest.MarkSynced(check, rejection));
-        // The rejection of a service does not mean that the node was rejected too.
-        var isAboutNode = rejection.Length == 0 || register is { Service: null, Checks: [] };
+        // The rejection of a service does not mean that the node was rejected too. A request that skipped the node
+        // does not cover a change of the node that happened while the request was in progress.
+        var isAboutNode =
+            !register.Request.SkipNodeUpdate && (rejection.Length == 0 || register is { Service: null, Checks: [] });
         return settled.IsNodeInSync || !isAboutNode ? settled : settled with { IsNodeInSync = true };
     }
 

@@ -53,7 +53,10 @@ internal sealed class AliasChecks(
             {
                 var view = local.View;
                 var current = (Local: view.HealthVersion, Remote: nodes.Version);
-                if (current == seen)
+
+                // During a reload, the view lacks checks that may be critical. The last condition detects a reload that
+                // has just ended. Each change and the end of a pause wake this loop.
+                if (current == seen || local.IsPaused || local.View.HealthVersion != view.HealthVersion)
                 {
                     await wake.WaitAsync(TimeSpan.MaxValue, stopping);
                     continue;

@@ -112,9 +112,12 @@ internal sealed partial class DefinitionLoading(
     }
 
     /// <summary>Gives the checks that clients have registered the current name and tags of their services.</summary>
-    private static LocalView CopyServicesToChecks(LocalView view)
+    private static LocalView CopyServicesToChecks(LocalView view) => CopyServicesToChecks(view, view.LiveChecks);
+
+    /// <summary>Gives some checks of the view the current name and tags of their services.</summary>
+    public static LocalView CopyServicesToChecks(LocalView view, IEnumerable<CheckEntry> entries)
     {
-        foreach (var entry in view.LiveChecks)
+        foreach (var entry in entries)
         {
             if (view.Service(entry.Check.ServiceID)?.Service is { } service)
             {

@@ -41,13 +41,16 @@ internal sealed class ServiceRegistrations(
         await (files?.SaveAsync(addedServices, addedChecks) ?? ValueTask.CompletedTask);
 
         // 2. Change the local state in one step, so that one round of anti-entropy sends all services, each with its
-        //    checks.
+        //    checks. Checks that were registered separately get their service's new name and tags.
         local.Change(view =>
-            addedChecks.Aggregate(
+        {
+            var added = addedChecks.Aggregate(
                 With(view, addedServices),
                 (rest, check) => CheckRegistrations.AddToView(rest, check, before)
-            )
-        );
+            );
+            var attached = addedServices.SelectMany(it => added.GetChecks(it.Service.ID));
+            return DefinitionLoading.CopyServicesToChecks(added, attached);
+        });
 
         // 3. Schedule the new checks and remove old ones.
         addedChecks.ForEach(runner.Start);

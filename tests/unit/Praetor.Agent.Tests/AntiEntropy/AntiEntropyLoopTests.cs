@@ -23,6 +23,31 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
+    /// <summary>Bug: new node metadata waited for the next full sync if a request was in progress.</summary>
+    [Fact]
+    public void Node_that_changes_during_the_registration_of_a_service_is_written_afterwards()
+    {
+        _simulation.Run(
+            async () =>
+            {
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(1));
+                _simulation.Catalog.Requests.Clear();
+                _simulation.Catalog.OnRequest = () =>
+                {
+                    _simulation.Catalog.OnRequest = null;
+                    _simulation.Local.Change(static view => view with { IsNodeInSync = false });
+                };
+                _simulation.Local.Change(static view =>
+                    view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })
+                );
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(5));
+            },
+            TimeSpan.FromMinutes(1)
+        );
+
+        Assert.Contains(_simulation.Catalog.Requests, static it => it is RegisterRequest { SkipNodeUpdate: false });
+    }
+
     /// <summary>
     /// Bug: an agent with a service in its configuration never logged the line that scripts wait for.
     /// </summary>

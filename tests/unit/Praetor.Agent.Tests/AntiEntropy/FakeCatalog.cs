@@ -50,6 +50,9 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     /// <summary>Whether every read gets the error of a rate limit.</summary>
     public bool LimitsReads { get; set; }
 
+    /// <summary>Called when a request has arrived, before the catalog handles it.</summary>
+    public Action? OnRequest { get; set; }
+
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -68,6 +71,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
 
         await Task.Delay(TimeSpan.FromMilliseconds(random.Next(1, 20)), time, cancellationToken);
         Requests.Add(request!); // No caller passes null.
+        OnRequest?.Invoke();
         if (HoldsFor > TimeSpan.Zero)
         {
             await Task.Delay(HoldsFor, time, cancellationToken);

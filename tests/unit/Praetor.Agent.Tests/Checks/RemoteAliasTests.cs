@@ -80,6 +80,22 @@ public sealed class RemoteAliasTests : IServerLink
             Assert.Equal((HealthStatus.Warning, "Aliased check \"node\" failing: "), StateOf("a"));
         });
 
+    /// <summary>Bug: a reload made an alias check pass while the critical check of its service was missing.</summary>
+    [Fact]
+    public void Alias_is_not_evaluated_until_a_reload_is_complete() =>
+        Run(async () =>
+        {
+            using (_local.Pause())
+            {
+                Add("a", "");
+                await Task.Delay(TimeSpan.FromSeconds(1), _world);
+                Assert.Equal(HealthStatus.Critical, StateOf("a").Status);
+            }
+
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Assert.Equal(HealthStatus.Passing, StateOf("a").Status);
+        });
+
     [Fact]
     public void An_alias_of_a_service_that_the_other_node_does_not_have_is_critical() =>
         Run(async () =>

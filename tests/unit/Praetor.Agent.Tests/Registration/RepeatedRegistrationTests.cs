@@ -1,5 +1,6 @@
 using Praetor.Agent.Checks;
 using Praetor.Agent.Registration;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
 using Praetor.Model.Services;
@@ -53,6 +54,29 @@ public sealed class RepeatedRegistrationTests
 
         Assert.Equal(HealthStatus.Critical, world.Local.View.Check("service:web")?.Check.Status);
         Assert.Equal(1, world.Tcp.UnderWayMax);
+    }
+
+    /// <summary>Bug: the check kept the old name, so the health of the renamed service did not list it.</summary>
+    [Fact]
+    public void Standalone_check_gets_the_new_name_of_its_service()
+    {
+        var service = GoJson.Decode<ServiceDefinition>("""{"ID":"r","Name":"old"}"""u8);
+        var check = new CheckDefinition
+        {
+            ServiceID = "r",
+            Type = new CheckType { Name = "c", Ttl = GoDuration.FromSeconds(3600) },
+        };
+        var renamed = service with { Name = "new" };
+        var world = new RegistrarWorld();
+
+        world.Live(async registrar =>
+        {
+            await registrar.RegisterServiceAsync(service, "", replaceChecks: false, CancellationToken.None);
+            await registrar.RegisterCheckAsync(check, "", CancellationToken.None);
+            await registrar.RegisterServiceAsync(renamed, "", replaceChecks: false, CancellationToken.None);
+        });
+
+        Assert.Equal("new", world.Local.View.Check("c")?.Check.ServiceName);
     }
 
     /// <summary>Bug: the registration restored the old status, which the catalog no longer had.</summary>
