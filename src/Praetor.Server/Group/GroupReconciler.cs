@@ -69,7 +69,12 @@ internal sealed partial class GroupReconciler(
             (_compared, _next) = ([], now + Interval);
         }
 
-        IReadOnlyList<GroupMember> due = [.. members.Except(_compared)];
+        // A change of one member may end its conflict with another, such as a replacement at the same address.
+        var changed = members.Except(_compared).ToList();
+        IReadOnlyList<GroupMember> due =
+        [
+            .. members.Where(it => changed.Exists(other => other.Address == it.Address || other.Id == it.Id)),
+        ];
         if (due.Count == 0)
         {
             _retryAt = null;
