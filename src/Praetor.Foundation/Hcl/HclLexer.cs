@@ -189,6 +189,9 @@ internal sealed class HclLexer(string text)
                 case '\\' when braces == 0:
                     Escape(value);
                     break;
+                case '\r' when braces > 0 && NextChar == '\n':
+                    _at++;
+                    break;
                 case '$' when braces == 0 && NextChar == '{':
                     braces = 1;
                     value.Append("${");

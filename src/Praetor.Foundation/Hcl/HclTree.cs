@@ -166,7 +166,14 @@ public static class HclTree
             var items = new List<ValueNode>();
             while (_token.Kind != HclTokenKind.CloseBracket)
             {
-                if (_token.Kind is HclTokenKind.Identifier or HclTokenKind.Comma or HclTokenKind.Assign)
+                // Consul ignores surplus commas.
+                if (_token.Kind == HclTokenKind.Comma)
+                {
+                    Advance();
+                    continue;
+                }
+
+                if (_token.Kind is HclTokenKind.Identifier or HclTokenKind.Assign)
                 {
                     throw HclLexer.Error(_token.Position, $"unexpected token while parsing list: {Name(_token)}");
                 }
@@ -174,11 +181,7 @@ public static class HclTree
                 // An object inside a list is not wrapped in a list of its own.
                 var item = Value(depth + 1);
                 items.Add(item is ListNode { IsBlocks: true } block ? block.Items[0] : item);
-                if (_token.Kind == HclTokenKind.Comma)
-                {
-                    Advance();
-                }
-                else if (_token.Kind != HclTokenKind.CloseBracket)
+                if (_token.Kind is not (HclTokenKind.Comma or HclTokenKind.CloseBracket))
                 {
                     throw HclLexer.Error(
                         _token.Position,

@@ -14,6 +14,8 @@ public sealed class HclTreeTests
     [InlineData("\"a b\" = \"c\"", "{a b: 'c'}")]
     [InlineData("a = [1, \"x\", true,]", "{a: [1, 'x', true]}")]
     [InlineData("a = []", "{a: []}")]
+    [InlineData("a = [,1,,2,,]", "{a: [1, 2]}")]
+    [InlineData("a = \"${b\r\n}\"", "{a: '${b\n}'}")]
     [InlineData("a = [[1], [2]]", "{a: [[1], [2]]}")]
     [InlineData("a = [{b = 1}, {b = 2}]", "{a: [{b: 1}, {b: 2}]}")]
     [InlineData("a { b = 1 }", "{a: [{b: 1}]}")]
