@@ -57,8 +57,12 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
     public FreeSettings Map(string key)
     {
         var found = Find(key);
-        var inner =
-            (found is IReadOnlyList<object?> and [var only] ? only : found) as IReadOnlyDictionary<string, object?>;
+        var inner = found switch
+        {
+            IReadOnlyList<object?> and [var only] => only as IReadOnlyDictionary<string, object?>,
+            IReadOnlyList<object?> { Count: > 1 } blocks => Merge(blocks),
+            _ => found as IReadOnlyDictionary<string, object?>,
+        };
         return new(
             inner ?? (found is null ? null : Unusable<IReadOnlyDictionary<string, object?>>(key, "a map")),
             context
@@ -81,6 +85,16 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
         };
 
     private bool IsInner { get; init; }
+
+    /// <summary>Merges repeated HCL blocks. Returns null if an item of the list is not a map.</summary>
+    private Dictionary<string, object?>? Merge(IReadOnlyList<object?> blocks)
+    {
+        var entries = blocks.OfType<IReadOnlyDictionary<string, object?>>().SelectMany(static it => it).ToList();
+        context.Budget.Charge(blocks.Count + entries.Count);
+        return blocks.All(static it => it is IReadOnlyDictionary<string, object?>)
+            ? entries.DistinctBy(static it => it.Key).ToDictionary(StringComparer.Ordinal)
+            : null;
+    }
 
     private long? Whole(string key, long max) =>
         Find(key) switch

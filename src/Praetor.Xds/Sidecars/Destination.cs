@@ -66,9 +66,18 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
             new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(Service) },
             new List<(string, string)>()
         );
-        foreach (var address in destination.Addresses ?? [])
+        foreach (var address in (destination.Addresses ?? []).Distinct(StringComparer.Ordinal))
         {
             var name = ClusterOf(Service, address, context.AgentSettings.Datacenter, identity.Roots);
+            if (resources[ResourceType.Cluster].ContainsKey(name))
+            {
+                // The terminating gateway would send the traffic for this address to the earlier address.
+                context.Note(
+                    $"the address {GoQuote.Quote(address)} is left out: an earlier address has the same cluster name"
+                );
+                continue;
+            }
+
             if (Protocols.IsHttp(defaults.Protocol))
             {
                 // All destinations on a port share one route configuration, so one invalid host would fail them all.

@@ -37,6 +37,20 @@ public sealed class FaultyUpstreamTests
         Assert.Equal("b.example.com", Assert.Single(routes.VirtualHosts).Domains[0]);
     }
 
+    /// <summary>Bug: the traffic for the second address reached the first address.</summary>
+    [Fact]
+    public void Address_with_the_cluster_name_of_an_earlier_address_is_left_out()
+    {
+        var nodes = new GivenNodes([CreateDestination("a", "api-eu.example.com", "api.eu.example.com")]);
+
+        var resources = Render(nodes, "'Mode':'transparent'");
+
+        var routes = RouteConfiguration.Parser.ParseFrom(
+            resources[ResourceType.Route]["destination.80.~http"].Message.Resource.Value
+        );
+        Assert.Equal("api-eu.example.com", Assert.Single(routes.VirtualHosts).Domains[0]);
+    }
+
     /// <summary>Bug: the old public port stayed open with its old intentions.</summary>
     [Fact]
     public void Sidecar_closes_outdated_listeners_but_keeps_the_listener_of_its_missing_upstream()
@@ -89,11 +103,11 @@ public sealed class FaultyUpstreamTests
         Assert.All(ResourceTypes.All, type => Assert.Equal(before[type], after[type]));
     }
 
-    private static ConfigEntry CreateDestination(string service, string address) =>
+    private static ConfigEntry CreateDestination(string service, params string[] addresses) =>
         ConfigEntry.Create(
             ConfigEntryKinds.ServiceDefaults,
             RenderedSidecar.Json<ServiceDefaults>(
-                $"{{'Name':'{service}','Protocol':'http','Destination':{{'Addresses':['{address}'],'Port':80}}}}"
+                $"{{'Name':'{service}','Protocol':'http','Destination':{{'Addresses':['{string.Join("','", addresses)}'],'Port':80}}}}"
             )
         );
 
