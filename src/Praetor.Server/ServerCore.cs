@@ -80,7 +80,7 @@ internal sealed class ServerCore
         VersionGate = new VersionGate(Raft, VersionLimits, settings, Logger<VersionGate>());
         Proposals = new Proposals(Raft, Quota, VersionGate);
         RecordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        EntryTurns = new EntryTurns(Store, Proposals, VersionLimits);
+        ConfigEntryWrites = new ConfigEntryWrites(Store, Proposals, VersionLimits);
 
         Methods = new MethodTable(Metrics.Methods);
         LeaderTasks = new LeaderTasks(seams.Threads, Time);
@@ -128,7 +128,7 @@ internal sealed class ServerCore
 
     public RecordLocks RecordLocks { get; }
 
-    public EntryTurns EntryTurns { get; }
+    public ConfigEntryWrites ConfigEntryWrites { get; }
 
     public SelfProbe Probe { get; }
 

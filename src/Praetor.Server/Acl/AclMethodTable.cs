@@ -1,7 +1,7 @@
 using Praetor.Foundation;
-using Praetor.Foundation.Loops;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 
 namespace Praetor.Server.Acl;
@@ -14,7 +14,7 @@ internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
 {
     private static readonly RpcError Disabled = new(RpcErrorCode.AclDisabled, WellKnownErrors.AclDisabled);
 
-    private readonly AsyncSlots _turn = new(1);
+    private readonly WriteLock _writeLock = new();
 
     /// <param name="method">The method.</param>
     /// <param name="servedBy">Which server may run it.</param>
@@ -59,18 +59,8 @@ internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
     /// it would bring back an object that was deleted after the update was validated.
     /// </summary>
     public ServerMethod<TRequest, TReply> Serialize<TRequest, TReply>(ServerMethod<TRequest, TReply> run) =>
-        async (request, caller, cancellationToken) =>
-        {
-            await _turn.AcquireAsync(cancellationToken);
-            try
-            {
-                return await run(request, caller, CancellationToken.None);
-            }
-            finally
-            {
-                _turn.Release();
-            }
-        };
+        (request, caller, cancellationToken) =>
+            _writeLock.RunAsync(() => run(request, caller, CancellationToken.None), cancellationToken);
 
     private bool IsForHere(IServerRequest request) =>
         request.Datacenter.Length == 0 || request.Datacenter == settings.Datacenter;

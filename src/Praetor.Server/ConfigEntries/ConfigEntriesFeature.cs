@@ -13,7 +13,7 @@ internal static class ConfigEntriesFeature
             core.Store,
             core.Forwarding,
             intentions,
-            core.EntryTurns,
+            core.ConfigEntryWrites,
             core.Settings
         ).AddTo(core.Methods);
         new EntryReplication(

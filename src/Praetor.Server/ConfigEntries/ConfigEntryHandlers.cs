@@ -21,7 +21,7 @@ internal sealed class ConfigEntryHandlers(
     StateStore store,
     RequestForwarding forwarding,
     IntentionMigration intentions,
-    EntryTurns turns,
+    ConfigEntryWrites writes,
     ServerSettings settings
 )
 {
@@ -57,7 +57,7 @@ internal sealed class ConfigEntryHandlers(
             return fault;
         }
 
-        return await turns.RunAsync(
+        return await writes.RunAsync(
             caller.Permissions,
             (view, limits) => WriteAsync(request, caller, view, limits),
             cancellationToken
@@ -141,7 +141,7 @@ internal sealed class ConfigEntryHandlers(
             return fault;
         }
 
-        return await turns.RunAsync(
+        return await writes.RunAsync(
             caller.Permissions,
             (_, limits) => RemoveAsync(request, caller, limits),
             cancellationToken

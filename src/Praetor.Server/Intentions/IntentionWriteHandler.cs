@@ -18,7 +18,7 @@ namespace Praetor.Server.Intentions;
 /// </summary>
 internal sealed class IntentionWriteHandler(
     Proposals proposals,
-    EntryTurns turns,
+    ConfigEntryWrites writes,
     RequestForwarding forwarding,
     IntentionMigration migration,
     ServerSettings settings,
@@ -58,7 +58,7 @@ internal sealed class IntentionWriteHandler(
             return RpcError.Invalid("Mutation field is internal only and must not be set via RPC");
         }
 
-        return await turns.RunAsync(
+        return await writes.RunAsync(
             caller.Permissions,
             (view, limits) => WriteAsync(request, caller, view, limits),
             cancellationToken

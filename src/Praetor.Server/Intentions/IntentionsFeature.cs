@@ -16,7 +16,7 @@ internal static class IntentionsFeature
         new IntentionReadHandlers(core.Queries, core.Settings).AddTo(core.Methods);
         new IntentionWriteHandler(
             core.Proposals,
-            core.EntryTurns,
+            core.ConfigEntryWrites,
             core.Forwarding,
             migration,
             core.Settings,

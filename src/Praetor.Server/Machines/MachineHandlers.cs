@@ -37,9 +37,8 @@ internal sealed partial class MachineHandlers(
 
     private readonly ILogger _logger = seams.Loggers.CreateLogger<MachineHandlers>();
 
-    // Completes when the latest admission is stored or has failed. Admissions run one at a time, so that the uses of a
-    // join token are counted exactly.
-    private Task _latest = Task.CompletedTask;
+    // Admissions run one at a time, so that the uses of a join token are counted exactly.
+    private readonly WriteLock _admissions = new();
 
     public void AddTo(MethodTable table)
     {
@@ -111,26 +110,18 @@ internal sealed partial class MachineHandlers(
             return denial;
         }
 
-        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        try
-        {
-            await Interlocked.Exchange(ref _latest, done.Task);
-            return (await CreateAgentTokenAsync(request)).TryGet(out var own, out var error)
-                ? new Admission
-                {
-                    Datacenter = settings.Datacenter,
-                    Domain = settings.Domain,
-                    GossipKey = gossipKey,
-                    Servers = [.. AutoConfigHandlers.ServersIn(seams.Lan)],
-                    AgentToken = own.SecretID,
-                    AuthorityKey = request.IsServer ? caKey : "",
-                }
-                : error;
-        }
-        finally
-        {
-            done.SetResult();
-        }
+        var created = await _admissions.RunAsync(() => CreateAgentTokenAsync(request), CancellationToken.None);
+        return created.TryGet(out var own, out var error)
+            ? new Admission
+            {
+                Datacenter = settings.Datacenter,
+                Domain = settings.Domain,
+                GossipKey = gossipKey,
+                Servers = [.. AutoConfigHandlers.ServersIn(seams.Lan)],
+                AgentToken = own.SecretID,
+                AuthorityKey = request.IsServer ? caKey : "",
+            }
+            : error;
     }
 
     private async ValueTask<RpcResult<AclToken>> CreateAgentTokenAsync(MachineRequest request)

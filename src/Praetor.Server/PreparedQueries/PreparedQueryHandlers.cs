@@ -1,6 +1,5 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
-using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
@@ -22,7 +21,7 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
     private const int UnprivilegedBytesMax = 256 * 1024;
 
     // Serializes writes without query:write, so that each size check sees the previous write.
-    private readonly AsyncSlots _unprivilegedSlot = new(1);
+    private readonly WriteLock _unprivilegedWrites = new();
 
     public void AddTo(MethodTable table)
     {
@@ -42,16 +41,10 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
             return await ProposeAsync(request, caller, cancellationToken);
         }
 
-        await _unprivilegedSlot.AcquireAsync(cancellationToken);
-        try
-        {
-            // Hold the slot until the entry is applied, even if the client disconnects.
-            return await ProposeAsync(request, caller, CancellationToken.None);
-        }
-        finally
-        {
-            _unprivilegedSlot.Release();
-        }
+        return await _unprivilegedWrites.RunAsync(
+            () => ProposeAsync(request, caller, CancellationToken.None),
+            cancellationToken
+        );
     }
 
     private async ValueTask<RpcResult<string>> ProposeAsync(

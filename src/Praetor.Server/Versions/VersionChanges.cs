@@ -19,7 +19,7 @@ internal sealed partial class VersionChanges(
     StateStore store,
     VersionGate gate,
     VersionLimits limits,
-    EntryTurns entryTurns,
+    ConfigEntryWrites entryWrites,
     TimeProvider time,
     ILogger<VersionChanges> logger
 )
@@ -150,7 +150,7 @@ internal sealed partial class VersionChanges(
     private ValueTask<RpcError?> CloseAsync(
         Func<Term, ValueTask<RpcError?>> change,
         CancellationToken cancellationToken
-    ) => entryTurns.PauseAsync(() => gate.CloseAsync(change, cancellationToken), cancellationToken);
+    ) => entryWrites.WriteLock.RunAsync(() => gate.CloseAsync(change, cancellationToken), cancellationToken);
 
     /// <summary>
     /// Lowers the version unless stored records prevent that. It checks the records even if the stored version is low,

@@ -9,7 +9,7 @@ internal static class VersionsFeature
             core.Store,
             core.VersionGate,
             core.VersionLimits,
-            core.EntryTurns,
+            core.ConfigEntryWrites,
             core.Time,
             core.Logger<VersionChanges>()
         );
