@@ -17,6 +17,7 @@ internal sealed partial class AutopilotDuty(
     RaftNode raft,
     ServerId local,
     GossipPool lan,
+    GossipPool? wan,
     StateStore store,
     ProgressReader progress,
     LeaderMetrics metrics,
@@ -123,6 +124,11 @@ internal sealed partial class AutopilotDuty(
             // Once the member has left, the reconcilers remove it from the Raft peers and from the catalog.
             LogRemovesFailed(logger, member.Name, id, address);
             await lan.ForceLeaveAsync(member.Name, prune: false, cancellationToken);
+            if (wan?.View.Find($"{member.Name}.{member.Server.Address.Datacenter}") is { } inWan)
+            {
+                await wan.ForceLeaveAsync(inWan.Name, prune: false, cancellationToken);
+            }
+
             return;
         }
 

@@ -22,6 +22,7 @@ internal static class AutopilotFeature
             core.Raft,
             core.LocalId,
             core.Seams.Lan,
+            core.Seams.Wan,
             core.Store,
             progress,
             core.Metrics.Leadership,

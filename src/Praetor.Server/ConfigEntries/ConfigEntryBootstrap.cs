@@ -10,7 +10,7 @@ namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
 /// The leader task that writes the missing config entries of <c>config_entries.bootstrap</c>. It runs after each
-/// election and each reload, so a deleted config entry stays deleted until then.
+/// election, reload and snapshot restore, so a deleted config entry stays deleted until then.
 /// </summary>
 internal sealed partial class ConfigEntryBootstrap(
     StateStore store,
@@ -22,6 +22,7 @@ internal sealed partial class ConfigEntryBootstrap(
     private volatile IReadOnlyList<ConfigEntry> _entries = settings.BootstrapEntries;
     private IReadOnlyList<ConfigEntry>? _begun;
     private IReadOnlyList<ConfigEntry> _pending = [];
+    private long _epoch;
 
     public void AddTo(LeaderTasks tasks) => tasks.AddRounds(RoundAsync, reset: () => _begun = null);
 
@@ -32,14 +33,16 @@ internal sealed partial class ConfigEntryBootstrap(
     private async ValueTask RoundAsync(CancellationToken cancellationToken)
     {
         var entries = _entries;
-        if (!ReferenceEquals(_begun, entries))
+        var view = store.View();
+        if (!ReferenceEquals(_begun, entries) || _epoch != view.Version.Epoch)
         {
-            (_begun, _pending) = (entries, settings.IsPrimary ? entries : []);
+            _begun = entries;
+            _epoch = view.Version.Epoch;
+            _pending = settings.IsPrimary ? entries : [];
         }
 
         // One rejected entry must not hold back the later entries, which it may depend on, or which may deny traffic.
         List<ConfigEntry> failed = [];
-        var view = store.View();
         foreach (var entry in _pending.Where(it => view.ConfigEntry(null, it.Kind, it.Name).Value is null))
         {
             var result =

@@ -36,7 +36,7 @@ internal static class GroupFeature
         var reconciler = new GroupReconciler(
             core.Raft,
             core.LocalId,
-            new NewcomerCheck(core.Raft, core.Seams.Remote, core.Settings),
+            new NewcomerCheck(core.Raft, core.Seams.Remote, core.Settings, core.Time),
             core.Directory,
             versions,
             core.NewRandom(),

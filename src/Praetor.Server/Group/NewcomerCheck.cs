@@ -11,8 +11,11 @@ namespace Praetor.Server.Group;
 /// Finds out whether a server that is not a Raft peer has the log of another cluster. As a peer, it would lose that log,
 /// or would keep entries that only seem to match the leader's.
 /// </summary>
-internal sealed class NewcomerCheck(RaftNode raft, IRemoteServers remote, ServerSettings settings)
+internal sealed class NewcomerCheck(RaftNode raft, IRemoteServers remote, ServerSettings settings, TimeProvider time)
 {
+    // A reachable server lists its peers at once. The timeout is short because autopilot waits for this check.
+    private static readonly TimeSpan PeersTimeout = TimeSpan.FromSeconds(2);
+
     // The requests have no token, because the server may be untrusted, and cannot validate tokens without a leader.
     private readonly DCSpecificRequest _request = new() { Datacenter = settings.Datacenter, AllowStale = true };
 
@@ -25,7 +28,12 @@ internal sealed class NewcomerCheck(RaftNode raft, IRemoteServers remote, Server
         CancellationToken cancellationToken
     )
     {
-        var result = await remote.CallAsync(server.Address, StatusMethods.Peers, _request, cancellationToken);
+        var result = await CallDeadline.RunAsync(
+            ended => remote.CallAsync(server.Address, StatusMethods.Peers, _request, ended),
+            PeersTimeout,
+            time,
+            cancellationToken
+        );
         if (!result.TryGet(out var peers, out var error))
         {
             return error;

@@ -7,6 +7,7 @@ using Praetor.Model.Encoded;
 using Praetor.Model.Json;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.Model.Snapshots;
 using Praetor.Server.Tests.Running;
 using Xunit;
 
@@ -239,7 +240,32 @@ public sealed class ConfigEntryHandlersTests
             }
         );
 
-        var query = new ConfigEntryQuery { Kind = ConfigEntryKinds.ServiceRouter, Name = "web" };
+        await WaitForEntryAsync(server, ConfigEntryKinds.ServiceRouter);
+    }
+
+    /// <summary>Bug: the config entry was missing until the next election or reload.</summary>
+    [Fact]
+    public async Task Bootstrap_entry_is_created_again_after_a_snapshot_restore()
+    {
+        var write = Write("""{"Kind":"service-defaults","Name":"web"}""");
+        await using var server = await RunningServer.StartAsync(
+            RunningServer.Settings with
+            {
+                BootstrapEntries = [write.Entry],
+            }
+        );
+        await WaitForEntryAsync(server, ConfigEntryKinds.ServiceDefaults);
+        await server.CallAsync(ConfigEntryMethods.Delete, write);
+        using var archive = new MemoryStream(await server.SaveAsync());
+
+        Assert.Null(await server.Snapshots.RestoreAsync(new() { Op = SnapshotOp.Restore }, archive, default));
+
+        await WaitForEntryAsync(server, ConfigEntryKinds.ServiceDefaults);
+    }
+
+    private static async Task WaitForEntryAsync(RunningServer server, string kind)
+    {
+        var query = new ConfigEntryQuery { Kind = kind, Name = "web" };
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         while ((await server.CallAsync(ConfigEntryMethods.Get, query)).Entry is null)
         {

@@ -97,6 +97,27 @@ public sealed class GroupReconcilerTests
         await group.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
     }
 
+    /// <summary>Bug: the check had no deadline of its own, so that it held back autopilot.</summary>
+    [Fact]
+    public async Task Leader_stops_waiting_for_a_new_server_that_hangs()
+    {
+        await using var group = new ServerGroup();
+        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
+        var hung = new GroupServerOptions("b", 8402);
+        group.HungAddress = hung.Address;
+
+        group.AddSilent(hung);
+
+        await group.UntilAsync(
+            "the timeout is logged",
+            () =>
+                group.Log.Lines.Any(static it =>
+                    it.Text.StartsWith("Server b at 127.0.0.1:8402 cannot be added", StringComparison.Ordinal)
+                )
+        );
+    }
+
     [Fact]
     public async Task A_server_that_lost_its_data_replaces_the_one_at_its_address()
     {
