@@ -5,9 +5,9 @@ using System.Text.Encodings.Web;
 namespace Praetor.Model.Json;
 
 /// <summary>
-/// Escapes exactly what Go's encoder escapes: quotes, backslash, control characters, <c>&lt;</c>, <c>&gt;</c>,
-/// <c>&amp;</c>, U+2028 and U+2029. Invalid Unicode becomes U+FFFD. .NET's own encoders escape more characters, and use
-/// upper-case hex digits.
+/// Escapes what Go's encoder escapes: quotes, backslash, control characters, <c>&lt;</c>, <c>&gt;</c>,
+/// <c>&amp;</c>, U+2028 and U+2029. Invalid Unicode becomes an escaped U+FFFD, so a valid U+FFFD is escaped too, unlike
+/// in Go. .NET's own encoders escape more characters, and use upper-case hex digits.
 /// </summary>
 /// <remarks>
 /// https://pkg.go.dev/encoding/json#Marshal. The class is unsafe because its base class has pointers in its signatures.

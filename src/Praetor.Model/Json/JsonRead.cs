@@ -173,7 +173,7 @@ public static class JsonRead
     private static long Truncated(double number) =>
         number is >= long.MinValue and < -(double)long.MinValue ? (long)number : long.MinValue;
 
-    /// <summary>Bytes in base64, or null.</summary>
+    /// <summary>Reads bytes in base64 or as an array of numbers, or null.</summary>
     public static byte[]? Bytes(ref Utf8JsonReader reader, string goType)
     {
         switch (reader.TokenType)
@@ -183,9 +183,17 @@ public static class JsonRead
             case JsonTokenType.String:
                 return GoBase64.Decode(JsonText.Utf8(ref reader));
             default:
-                throw Mismatch(ref reader, goType);
+                return List(ref reader, goType, Unsigned8)?.ToArray();
         }
     }
+
+    private static byte Unsigned8(ref Utf8JsonReader reader) =>
+        reader.TokenType switch
+        {
+            JsonTokenType.Null => 0,
+            JsonTokenType.Number when reader.TryGetByte(out var value) => value,
+            _ => throw NumberMismatch(ref reader, "uint8"),
+        };
 
     /// <summary>Reads a record. Null becomes the empty record.</summary>
     public static T Record<T>(ref Utf8JsonReader reader)

@@ -45,4 +45,18 @@ public sealed class TxnEndpointsTests
         Assert.Equal(expected, await response.Content.ReadAsByteArrayAsync());
         Assert.True(response.Headers.TransferEncodingChunked);
     }
+
+    [Fact]
+    public void Namespace_of_a_service_or_check_is_ignored()
+    {
+        var service = GoJson.Decode<ApiServiceTxnOp>("""{"Service":{"Service":"web","Namespace":"default"}}"""u8);
+        var check = GoJson.Decode<ApiCheckTxnOp>("""{"Check":{"Name":"alive","Namespace":""}}"""u8);
+
+        Assert.Equal("web", service.Service.Service);
+        Assert.Equal("alive", check.Check.Name);
+    }
+
+    [Fact]
+    public void Value_of_a_key_can_be_an_array_of_bytes() =>
+        Assert.Equal("hi"u8.ToArray(), GoJson.Decode<ApiKvTxnOp>("""{"Value":[104,105]}"""u8).Value);
 }
