@@ -16,6 +16,7 @@ internal static class InlineCertificateRules
     private const int RsaBitsMin = 2048;
 
     private const string AlternativeNamesOid = "2.5.29.17";
+    private const string Ed25519Oid = "1.3.101.112";
 
     public static string? Validate(InlineCertificate entry)
     {
@@ -37,6 +38,11 @@ internal static class InlineCertificateRules
         try
         {
             using var certificate = X509Certificate2.CreateFromPem(entry.Certificate);
+            if (certificate.GetKeyAlgorithm() == Ed25519Oid)
+            {
+                return "Ed25519 keys are not supported. Use a certificate with an ECDSA or RSA key";
+            }
+
             using var rsa = certificate.GetRSAPublicKey();
             return (rsa?.KeySize < RsaBitsMin ? $"key length must be at least {RsaBitsMin} bits" : null)
                 ?? ValidateKey(entry)

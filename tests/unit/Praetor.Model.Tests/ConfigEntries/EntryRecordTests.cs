@@ -97,6 +97,29 @@ public sealed class EntryRecordTests
         Assert.Equal(error, entry.Fault());
     }
 
+    /// <summary>Bug: the error said that the private key does not match, even if it did.</summary>
+    [Fact]
+    public void Inline_certificate_with_an_Ed25519_key_is_rejected_as_unsupported()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var entry = new InlineCertificate
+        {
+            Name = "c",
+            Certificate = """
+                -----BEGIN CERTIFICATE-----
+                MIHSMIGFAhQ1kFDpPimnbIicYx0ZlZC/K6p/UzAFBgMrZXAwDDEKMAgGA1UEAwwB
+                YTAeFw0yNzAxMDMxNDA0MzZaFw0yNzAxMDQxNDA0MzZaMAwxCjAIBgNVBAMMAWEw
+                KjAFBgMrZXADIQA8jw+x33bqsW+czE5lQOZVZ18T7KDi36sxGlhlFUXg6DAFBgMr
+                ZXADQQDqPbrkQXxLbZ1r8SECUhl399lOTeWR9DyT41MhNAsUzMn+t5c1vk5onHGm
+                kEP2SzaWON5eP7j84fqf8P4zERgN
+                -----END CERTIFICATE-----
+                """,
+            PrivateKey = key.ExportPkcs8PrivateKeyPem(),
+        };
+
+        Assert.StartsWith("Ed25519 keys are not supported", entry.Fault(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Config_entry_is_decoded_again_only_after_a_change()
     {
