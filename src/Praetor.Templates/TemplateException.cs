@@ -11,6 +11,9 @@ public sealed class TemplateException(string message, TemplatePlace? place = nul
 {
     /// <summary>The location of the error. It is always set when parsing or executing a template throws.</summary>
     public TemplatePlace? Place { get; } = place;
+
+    /// <summary>Whether a function has reached one of Praetor's own limits, whose messages all start alike.</summary>
+    internal bool IsLimitExceeded => Message.StartsWith("exceeded max", StringComparison.Ordinal);
 }
 
 /// <summary>A place in the text of a template.</summary>

@@ -100,11 +100,12 @@ internal static class SprigCertificates
                 );
             }
 
+            // .NET rejects a certificate that expires before it starts, so a negative lifetime moves the start too.
             var now = inputs.Now();
             using var certificate = request.Create(
                 issuer?.SubjectName ?? request.SubjectName,
                 (issuerKey ?? key).Signer,
-                now,
+                now.AddDays(Math.Min(parameters.Days, 0)),
                 now.AddDays(parameters.Days),
                 inputs.Entropy.NextBytes(16)
             );

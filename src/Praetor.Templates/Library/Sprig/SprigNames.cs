@@ -15,6 +15,7 @@ internal static class SprigNames
 
     /// <summary>
     /// Registers the function as <c>mustName</c>, and makes the original name return the fallback instead of failing.
+    /// An exceeded limit still fails, because Sprig would have returned a result.
     /// </summary>
     public static FunctionSet FailingOnlyAsMust(this FunctionSet sprig, string name, object? fallback)
     {
@@ -30,7 +31,7 @@ internal static class SprigNames
                         {
                             return strict.Body(run, arguments);
                         }
-                        catch (TemplateException)
+                        catch (TemplateException failure) when (!failure.IsLimitExceeded)
                         {
                             // Sprig documents the fallback as the result for bad input.
                             return fallback;

@@ -114,6 +114,7 @@ public sealed class LibraryTests
     [InlineData("{{sprig_seq -9223372036854775808 9223372036854775807}}", "size")]
     [InlineData(Doubled + "{{sprig_deepCopy $v}}", "size")]
     [InlineData(Cycle + "{{toJSON $v}}", "depth")]
+    [InlineData("{{sprig_until 2000000 | sprig_toJson}}", "size")]
     [InlineData(Cycle + "{{toYAML $v}}", "depth")]
     [InlineData(Cycle + "{{toTOML $v}}", "depth")]
     [InlineData(Cycle + "{{spew_sdump $v}}", "depth")]
@@ -130,6 +131,22 @@ public sealed class LibraryTests
             Assert.Throws<TemplateException>(() => SampleLibrary.Render(text)).Message,
             StringComparison.Ordinal
         );
+
+    [Fact]
+    public void Json_that_is_nested_too_deeply_fails_the_template() =>
+        Assert.Throws<TemplateException>(() =>
+            SampleLibrary.Render("""{{print (sprig_repeat 300 "[") (sprig_repeat 300 "]") | sprig_fromJson}}""")
+        );
+
+    [Fact]
+    public void Certificate_with_a_negative_lifetime_has_expired()
+    {
+        using var certificate = X509Certificate2.CreateFromPem(
+            SampleLibrary.Render("""{{(sprig_genCAWithKey "ca" -1 (sprig_genPrivateKey "ecdsa")).Cert}}""")
+        );
+
+        Assert.Equal(SampleLibrary.Now.AddDays(-1), new DateTimeOffset(certificate.NotAfter));
+    }
 
     /// <summary>Bug: the empty map was replaced with the first source's map, which the second merge then changed.</summary>
     [Fact]
