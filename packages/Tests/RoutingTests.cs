@@ -204,6 +204,7 @@ public sealed class RoutingTests(AgentProcess agent) : ApplicationTests(agent)
 
     [Theory]
     [InlineData("http://v2.named.service.consul")]
+    [InlineData("http://named.service.consul.")]
     [InlineData("http://named.service.dc1.consul")]
     [InlineData("http://v2.named.service.dc1.dc.consul")]
     [InlineData("http://nearest.query.consul")]

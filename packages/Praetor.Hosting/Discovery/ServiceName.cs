@@ -13,7 +13,7 @@ internal sealed partial record ServiceName(string Name, string? Datacenter, bool
 
     /// <summary>
     /// Accepts <c>NAME</c>, <c>[TAG.]NAME.service[.DATACENTER].consul</c> and <c>NAME.query[.DATACENTER].consul</c>.
-    /// It also accepts <c>NAME.service.PEER.peer.consul</c>, and returns null for any other host.
+    /// It also accepts <c>NAME.service.PEER.peer.consul</c> and a final dot, and returns null for any other host.
     /// </summary>
     public static ServiceName? Parse(string host, out string? tag)
     {
@@ -32,7 +32,7 @@ internal sealed partial record ServiceName(string Name, string? Datacenter, bool
 
     [GeneratedRegex(
         @"^(?:(?<name>[\w-]+)|(?:(?:(?<tag>[\w.-]+)\.)?(?<name>[\w-]+)\.service|(?<name>[\w-]+)\.(?<query>query))"
-            + @"(?:\.(?<dc>[\w-]+)(?:\.dc)?|(?<=\.service)\.(?<peer>[\w-]+)\.peer)?\.consul)$"
+            + @"(?:\.(?<dc>[\w-]+)(?:\.dc)?|(?<=\.service)\.(?<peer>[\w-]+)\.peer)?\.consul\.?)$"
     )]
     private static partial Regex Forms();
 }
