@@ -228,7 +228,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public void EndWaits() => _leaving.Cancel();
 
     /// <summary>Frees the history of the change stream under memory pressure. From any thread.</summary>
-    public void DropCaches() => _core.Feeds.DropHistory();
+    public void DropCaches() => _core.ChangeStreamHistory.DropHistory();
 
     public async ValueTask DisposeAsync()
     {

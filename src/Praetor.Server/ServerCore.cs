@@ -45,7 +45,7 @@ internal sealed class ServerCore
         LockDelays = new LockDelays(Time);
         Invalidations = new InvalidationLog(Time, Logger<InvalidationLog>());
         Journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
-        Feeds = new ChangeFeeds(Store, settings.MemoryBytes, Time);
+        ChangeStreamHistory = new ChangeStreamHistory(Store, settings.MemoryBytes, Time);
         Raft = CreateRaft(raftOptions);
 
         // The path of a request.
@@ -114,7 +114,7 @@ internal sealed class ServerCore
 
     public JournalRecorder Journal { get; }
 
-    public ChangeFeeds Feeds { get; }
+    public ChangeStreamHistory ChangeStreamHistory { get; }
 
     public RaftNode Raft { get; }
 
@@ -191,7 +191,7 @@ internal sealed class ServerCore
                 )
                 {
                     ClusterVersionMax = Settings.ClusterVersionMax,
-                    Feeds = Feeds,
+                    ChangeStreamHistory = ChangeStreamHistory,
                 },
                 Time = Time,
                 Random = Seams.Random,

@@ -84,6 +84,7 @@ internal sealed class ServerFeatures
         MachinesFeature.AddTo(core, tokens);
         DiagnosisFeature.AddTo(core, proxies, backups);
         Subscriptions = SubscriptionsFeature.AddTo(core);
+        ChangeStreamFeature.AddTo(core);
         Dataplanes = DataplanesFeature.AddTo(core);
     }
 

@@ -72,7 +72,7 @@ internal sealed class ServerMetrics : IDisposable
 
     public ReplicationMetrics TokenReplication { get; }
 
-    public ChangeMetrics CreateChanges(ChangeFeeds feeds) => new(_meter, feeds);
+    public ChangeMetrics CreateChanges(ChangeStreamHistory history) => new(_meter, history);
 
     /// <summary>
     /// Creates the log verifier's metrics on demand, so that they are absent while the verifier is disabled.

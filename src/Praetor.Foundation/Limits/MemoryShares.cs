@@ -41,7 +41,7 @@ public static class MemoryShares
     public static class OfCaches
     {
         public static readonly MemoryShare Responses = new(6);
-        public static readonly MemoryShare InstanceFeeds = new(6);
+        public static readonly MemoryShare ChangeStreamHistory = new(6);
         public static readonly MemoryShare Encodings = new(6);
         public static readonly MemoryShare Tokens = new(2);
         public static readonly MemoryShare LeafCertificates = new(2);
@@ -76,6 +76,9 @@ public static class MemoryShares
 
         /// <summary>The views of services that a client agent keeps between two queries.</summary>
         public static readonly MemoryShare UnusedViews = new(16);
+
+        /// <summary>The events that the slowest subscribers of services have not read. Usually there are none.</summary>
+        public static readonly MemoryShare ServiceFeeds = new(6);
 
         /// <summary>What the subscribers of lists have seen.</summary>
         public static readonly MemoryShare SubscribedLists = new(12);

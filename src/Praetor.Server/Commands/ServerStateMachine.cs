@@ -39,7 +39,7 @@ internal sealed partial class ServerStateMachine(
     public int ClusterVersionMax { get; init; } = ClusterVersions.Latest;
 
     /// <summary>Keeps the history of the change stream.</summary>
-    public ChangeFeeds? Feeds { get; init; }
+    public ChangeStreamHistory? ChangeStreamHistory { get; init; }
 
     /// <summary>Sees each whole command before it is applied. Only <see cref="ScratchState"/> sets this.</summary>
     public Action<ReadOnlySpan<byte>>? Inspect { get; init; }
@@ -65,7 +65,7 @@ internal sealed partial class ServerStateMachine(
             return CommandResult.Done;
         }
 
-        Feeds?.AppendedAt = entry.AppendedAt;
+        ChangeStreamHistory?.AppendedAt = entry.AppendedAt;
         var response = ApplyOrRollBack(entry);
         if (response.IsRejected && !entry.Extensions.IsEmpty)
         {
@@ -82,7 +82,7 @@ internal sealed partial class ServerStateMachine(
     {
         journal?.Publish(applied.Value);
         store.Publish();
-        Feeds?.Advance(applied.Value);
+        ChangeStreamHistory?.Advance(applied.Value);
         _applied = applied;
     }
 
@@ -176,7 +176,7 @@ internal sealed partial class ServerStateMachine(
 
             if (type == MessageType.Journal && JournalCore.IsPurge(WireRecords.Decode<JournalEvent>(command[1..])))
             {
-                Feeds?.PurgeKeys();
+                ChangeStreamHistory?.PurgeKeys();
             }
 
             if (!response.IsRejected)

@@ -1,4 +1,3 @@
-using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
@@ -9,13 +8,6 @@ namespace Praetor.Server.Subscriptions;
 /// <summary>Identifies a feed. The names of services and peers are case-insensitive.</summary>
 internal readonly record struct FeedSubject
 {
-    /// <summary>Longer prefixes share a feed, so that a write needs at most this many look-ups.</summary>
-    public const int PrefixLengthMax = 128;
-
-    public FeedSubject(ReadOnlySpan<byte> prefix)
-        : this(isConnect: false, service: "", peer: "") =>
-        Prefix = ByteString.Copy(prefix[..Math.Min(prefix.Length, PrefixLengthMax)]);
-
     public FeedSubject(bool isConnect, string service, string peer)
     {
         IsConnect = isConnect;
@@ -29,9 +21,6 @@ internal readonly record struct FeedSubject
     public string Peer { get; }
 
     public string Service { get; }
-
-    /// <summary>The KV prefix, or null if the subject is a service.</summary>
-    public ByteString? Prefix { get; }
 }
 
 /// <summary>
@@ -47,9 +36,6 @@ internal sealed class ChangeFeed(FeedSubject subject)
 
     /// <summary>One for each subscription that walks the list.</summary>
     public HashSet<FeedCursor> Cursors { get; } = [];
-
-    /// <summary>One for each change stream that waits. These read the changes from the history.</summary>
-    public HashSet<FeedWaiter> Waiters { get; } = [];
 
     /// <summary>The end of the list. May be read without the lock.</summary>
     public FeedEntry Newest => _newest;
@@ -83,15 +69,6 @@ internal sealed class ChangeFeed(FeedSubject subject)
             Snapshot = null;
         }
     }
-}
-
-/// <summary>Waits for the next change of a feed. Guarded by the lock of <see cref="ChangeFeeds"/>.</summary>
-internal sealed class FeedWaiter
-{
-    public TaskCompletionSource Signal { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    /// <summary>The index before the first change. It is null until a change, and 0 if the history was lost.</summary>
-    public ulong? UnchangedUpTo { get; set; }
 }
 
 /// <summary>

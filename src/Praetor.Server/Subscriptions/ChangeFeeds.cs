@@ -6,14 +6,14 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Distributes changes to the feeds of their services and KV prefixes. A feed exists while it has subscribers. Until
-/// the change stream is used, a change without subscribers costs the apply loop only a table lookup.
+/// Distributes the changes of instances to the feeds of Consul's subscriptions. A feed exists while it has subscribers,
+/// and a change without subscribers costs the apply loop only a table lookup. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Comparing the instances each time a watch wakes would need no feeds, but each subscriber would compare for itself,
 /// and two log entries in quick succession would become one event, which Consul's clients never see.
 /// </remarks>
-internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, TimeProvider time)
+internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvider time)
     : IRecordObserver<CheckServiceNode>
 {
     // How often the cursors are checked while _behindMax bytes are appended. There may be 100,000 cursors, so a check
@@ -28,18 +28,18 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
     // limits the total memory of the feeds. With 1 GiB, it allows about 30,000 typical changes, or a few seconds at
     // full speed. A slower subscriber must subscribe again.
     private readonly long _behindMax = Math.Clamp(
-        MemoryShares.OfCaches.InstanceFeeds.ToBytes(memoryBytes),
+        MemoryShares.Ceilings.ServiceFeeds.ToBytes(memoryBytes),
         1024 * 1024,
         128 * 1024 * 1024
     );
 
-    // Guards the fields of both parts of this class, the feeds and the histories.
+    // Guards the following fields and the feeds.
     private readonly Lock _gate = new();
     private readonly Dictionary<FeedSubject, ChangeFeed> _feeds = [];
     private long _weight;
     private volatile bool _isObserving;
 
-    public bool IsObserving => _isObserving || KeepsHistory;
+    public bool IsObserving => _isObserving;
 
     /// <summary>
     /// A cursor at the end of a subject's feed, for one more subscriber, who must <see cref="Leave"/> it.
@@ -48,7 +48,12 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
     {
         lock (_gate)
         {
-            var feed = GetFeedLocked(subject);
+            if (!_feeds.TryGetValue(subject, out var feed))
+            {
+                _feeds[subject] = feed = new ChangeFeed(subject);
+                _isObserving = true;
+            }
+
             var cursor = new FeedCursor(feed);
             feed.Cursors.Add(cursor);
             return cursor;
@@ -61,7 +66,13 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
         lock (_gate)
         {
             feed.Cursors.Remove(cursor);
-            RemoveIfUnusedLocked(feed);
+
+            // After the state was replaced there may be a new feed of the same subject.
+            if (feed.Cursors.Count == 0 && _feeds.GetValueOrDefault(feed.Subject) == feed)
+            {
+                _feeds.Remove(feed.Subject);
+                _isObserving = _feeds.Count > 0;
+            }
         }
     }
 
@@ -107,9 +118,14 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
             var followed = new List<RecordWrite<CheckServiceNode>>();
             foreach (var write in changes)
             {
-                var isOwn = Sort(write, static it => it.Service?.Service, isConnect: false, concerned);
-                var isProxied = Sort(write, static it => it.Service?.ProxiedName, isConnect: true, concerned);
-                if (isOwn || isProxied || KeepsHistory)
+                var isOwn = DistributeWrite(write, static it => it.Service?.Service, isConnect: false, concerned);
+                var isProxied = DistributeWrite(
+                    write,
+                    static it => it.Service?.ProxiedName,
+                    isConnect: true,
+                    concerned
+                );
+                if (isOwn || isProxied)
                 {
                     followed.Add(write);
                 }
@@ -118,23 +134,16 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
             var linked = 0;
             foreach (var gateway in whole is null ? [] : GatewayChanges.In(whole, changes))
             {
-                linked += Sort(gateway, concerned, followed);
+                linked += DistributeGateway(gateway, concerned, followed);
             }
 
-            // A deleted instance counts among those that are gone. The history also keeps those that no feed follows.
-            if (!KeepsHistory)
-            {
-                followed.RemoveAll(static write => write.After is null);
-            }
-
-            AppendLocked(Instances, index, changes);
+            // A deleted instance counts among those that are gone.
+            followed.RemoveAll(static write => write.After is null);
             AddWeightLocked(
                 FeedWeight.Of(followed) + FeedWeight.OfGone(concerned.Values) + ((long)FeedWeight.ChangeBytes * linked)
             );
             foreach (var (feed, its) in concerned)
             {
-                TakeWaitersLocked(feed, index - 1);
-
                 // In one log entry, an instance can leave and come again under the same ID: as a proxy with a new name,
                 // or first as a gateway.
                 feed.Append(
@@ -148,16 +157,12 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
                 }
             }
         }
-
-        WakeWaiters();
     }
 
     public void Replaced()
     {
         lock (_gate)
         {
-            _isRestored = store.SavedAt != store.ReplacedAt;
-            RestartHistoryLocked(store.ReplacedAt);
             foreach (var feed in _feeds.Values)
             {
                 // An entry without changes ends the list. A subscriber that reads nothing never gets there, and would
@@ -167,39 +172,7 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
             }
 
             _feeds.Clear();
-            _prefixLengths.Clear();
             _isObserving = false;
-        }
-
-        WakeWaiters();
-    }
-
-    private ChangeFeed GetFeedLocked(FeedSubject subject)
-    {
-        if (!_feeds.TryGetValue(subject, out var feed))
-        {
-            _feeds[subject] = feed = new ChangeFeed(subject);
-            _isObserving = true;
-            if (subject.Prefix is { Length: var length })
-            {
-                _prefixLengths[length] = _prefixLengths.GetValueOrDefault(length) + 1;
-            }
-        }
-
-        return feed;
-    }
-
-    private void RemoveIfUnusedLocked(ChangeFeed feed)
-    {
-        // After the state was replaced there may be a new feed of the same subject.
-        if (feed.Cursors.Count + feed.Waiters.Count == 0 && _feeds.GetValueOrDefault(feed.Subject) == feed)
-        {
-            _feeds.Remove(feed.Subject);
-            _isObserving = _feeds.Count > 0;
-            if (feed.Subject.Prefix is { Length: var length } && --_prefixLengths[length] == 0)
-            {
-                _prefixLengths.Remove(length);
-            }
         }
     }
 
@@ -219,14 +192,12 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
         }
 
         _weight += weight;
-        Entries.DropBefore(_weight - _behindMax);
-        Instances.DropBefore(_weight - _behindMax);
     }
 
     /// <summary>
     /// Adds the change to the feeds of the instance's old and new subjects. Returns false if neither has a feed.
     /// </summary>
-    private bool Sort(
+    private bool DistributeWrite(
         RecordWrite<CheckServiceNode> write,
         Func<CheckServiceNode, string?> nameOf,
         bool isConnect,
@@ -254,7 +225,7 @@ internal sealed partial class ChangeFeeds(StateStore store, long memoryBytes, Ti
     /// Adds the changes of a terminating gateway to the feeds of the services that it serves or has served, and returns
     /// their number.
     /// </summary>
-    private int Sort(
+    private int DistributeGateway(
         GatewayChanges gateway,
         OrderedDictionary<ChangeFeed, List<InstanceChange>> concerned,
         List<RecordWrite<CheckServiceNode>> followed

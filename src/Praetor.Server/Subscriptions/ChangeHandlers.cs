@@ -13,10 +13,10 @@ namespace Praetor.Server.Subscriptions;
 /// <remarks>
 /// 1. The server waits until it has a valid epoch and has applied the cursor's index.
 /// 2. It builds the reply, and starts again if the token's rules have changed meanwhile.
-/// 3. If the reply is empty and the request may block, the server waits at the subject's feed and starts again.
+/// 3. If the reply is empty and the request may block, the server waits for a write to the subject and starts again.
 /// </remarks>
 internal sealed class ChangeHandlers(
-    ChangeFeeds feeds,
+    ChangeStreamHistory history,
     HistoryEpochs epochs,
     RaftNode raft,
     TokenResolver tokens,
@@ -43,14 +43,14 @@ internal sealed class ChangeHandlers(
             (request, caller, cancellationToken) =>
                 request.Service.Length > 0
                     ? ReadAsync(
-                        feeds.Instances,
+                        history.Instances,
                         new ServiceSubject(request.Service),
                         request,
                         caller.Permissions,
                         cancellationToken
                     )
                     : ReadAsync(
-                        feeds.Entries,
+                        history.Entries,
                         new PrefixSubject(request.Prefix, tokens.Settings),
                         request,
                         caller.Permissions,
@@ -59,7 +59,7 @@ internal sealed class ChangeHandlers(
         );
 
     private async ValueTask<RpcResult<ChangeReply>> ReadAsync<T>(
-        ChangeHistory<T> history,
+        ChangeHistory<T> table,
         StreamSubject<T> subject,
         ChangeRequest request,
         Authorizer permissions,
@@ -82,7 +82,7 @@ internal sealed class ChangeHandlers(
             if (TryRead() is not { } reply)
             {
                 if (
-                    !(await CatchUpAsync(history, request, permissions, cancellationToken)).TryGet(
+                    !(await CatchUpAsync(table, request, permissions, cancellationToken)).TryGet(
                         out indexMin,
                         out var failure
                     )
@@ -106,7 +106,9 @@ internal sealed class ChangeHandlers(
             else if (reply is { State: null, Changes: null } && request.MinQueryIndex > 0 && !deadline.IsOver)
             {
                 metrics.BeginWait();
-                cursor = reply.CreateCursor(await feeds.WaitAsync(history, subject.Feed, reply.Index, deadline.Token));
+                cursor = reply.CreateCursor(
+                    await history.WaitAsync(table, subject.WaitKey, reply.Index, deadline.Token)
+                );
                 metrics.EndWait();
             }
             else
@@ -119,8 +121,8 @@ internal sealed class ChangeHandlers(
         return Stopping;
 
         ChangeReply? TryRead() =>
-            feeds.FindWindow(history, cursor?.Index ?? 0) is { } window && window.Index >= indexMin
-                ? new HistoryReader<T>(window, subject, permissions, feeds.ChangeBytesMax).Read(
+            history.FindWindow(table, cursor?.Index ?? 0) is { } window && window.Index >= indexMin
+                ? new HistoryReader<T>(window, subject, permissions, history.ChangeBytesMax).Read(
                     cursor,
                     request.StateAfter
                 )
@@ -129,7 +131,7 @@ internal sealed class ChangeHandlers(
 
     /// <summary>Performs step 1, and returns the index that the server had to reach.</summary>
     private async ValueTask<RpcResult<ulong>> CatchUpAsync<T>(
-        ChangeHistory<T> history,
+        ChangeHistory<T> table,
         ChangeRequest request,
         Authorizer permissions,
         CancellationToken cancellationToken
@@ -138,7 +140,7 @@ internal sealed class ChangeHandlers(
     {
         var (index, epoch) = (request.Cursor?.Index ?? 0, request.Cursor?.Epoch ?? 0);
         var leaderIndex = 0UL;
-        if (feeds.FindWindow(history, index)?.Epoch != epoch)
+        if (history.FindWindow(table, index)?.Epoch != epoch)
         {
             // Only the leader can tell whether this server lacks the cursor's epoch, or the cursor is outdated.
             if (
@@ -159,8 +161,8 @@ internal sealed class ChangeHandlers(
         var began = time.GetTimestamp();
         while (time.GetElapsedTime(began) < ChangeRequest.WaitMax && !stopping.IsCancellationRequested)
         {
-            feeds.ConfirmEpoch(epoch, leaderIndex);
-            if (feeds.FindWindow(history, index)?.Index >= index)
+            history.ConfirmEpoch(epoch, leaderIndex);
+            if (history.FindWindow(table, index)?.Index >= index)
             {
                 return index;
             }

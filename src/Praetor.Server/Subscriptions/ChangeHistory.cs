@@ -4,7 +4,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>The recent writes to one table. Guarded by the lock of <see cref="ChangeFeeds"/>.</summary>
+/// <summary>The recent writes to one table. Guarded by the lock of <see cref="ChangeStreamHistory"/>.</summary>
 internal sealed class ChangeHistory<T>
     where T : class
 {

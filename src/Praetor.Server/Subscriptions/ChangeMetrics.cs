@@ -10,7 +10,7 @@ internal sealed class ChangeMetrics
     private readonly Counter<long> _resets;
     private long _waiting;
 
-    public ChangeMetrics(Meter meter, ChangeFeeds feeds)
+    public ChangeMetrics(Meter meter, ChangeStreamHistory history)
     {
         _changes = meter.CreateCounter<long>(
             "praetor.server.watch.changes",
@@ -30,7 +30,7 @@ internal sealed class ChangeMetrics
         );
         meter.CreateObservableGauge(
             "praetor.server.watch.history",
-            () => feeds.HistoryBytes,
+            () => history.HistoryBytes,
             "By",
             "The estimated memory of the history from which change streams resume. It normally grows to its limit and stays there"
         );

@@ -5,7 +5,7 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>Estimates the bytes that feeds keep for one log entry, in addition to the state store's memory.</summary>
+/// <summary>Estimates the bytes that feeds or the history keep for one log entry, besides the state store.</summary>
 /// <remarks>
 /// It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is
 /// looked at once.

@@ -19,7 +19,7 @@ namespace Praetor.Server.Subscriptions;
 /// that is rebuilt from a snapshot uses the lost cluster's indexes again. Thread-safe.
 /// </summary>
 internal sealed class HistoryEpochs(
-    ChangeFeeds feeds,
+    ChangeStreamHistory history,
     RaftNode raft,
     RequestForwarding forwarding,
     VersionGate gate,
@@ -67,7 +67,7 @@ internal sealed class HistoryEpochs(
     /// </summary>
     public async ValueTask RenewAfterRestoreAsync(CancellationToken cancellationToken)
     {
-        if (feeds.Epoch is { Value: not 0, IsRestored: true })
+        if (history.Epoch is { Value: not 0, IsRestored: true })
         {
             await WriteIfInvalidAsync(cancellationToken);
         }
@@ -98,7 +98,7 @@ internal sealed class HistoryEpochs(
 
         // The history costs every server memory, so a client without any use for it must not switch it on.
         if (
-            feeds.Epoch.Value == 0
+            history.Epoch.Value == 0
             && !permissions.AllowsAny(AclResource.Key, AclAccess.Read)
             && !permissions.AllowsAny(AclResource.Service, AclAccess.Read)
         )
@@ -115,7 +115,7 @@ internal sealed class HistoryEpochs(
         }
 
         // Without a window, a restore or a hold has intervened. The request path retries after this error.
-        return feeds.FindWindow(feeds.Entries, after: 0) is { } window
+        return history.FindWindow(history.Entries, after: 0) is { } window
             ? new ChangeReply { Epoch = window.Epoch, Index = window.Index }
             : RpcError.NoLeader;
     }
@@ -125,7 +125,7 @@ internal sealed class HistoryEpochs(
         await _writer.AcquireAsync(cancellationToken);
         try
         {
-            if (feeds.Epoch is { Value: not 0, IsRestored: false })
+            if (history.Epoch is { Value: not 0, IsRestored: false })
             {
                 return null;
             }

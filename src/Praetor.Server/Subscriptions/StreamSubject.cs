@@ -14,13 +14,13 @@ namespace Praetor.Server.Subscriptions;
 /// <summary>
 /// The records that a change stream follows. It requires the same permissions as the matching list endpoint.
 /// </summary>
-internal abstract class StreamSubject<T>(FeedSubject feed, RecordRange<T> range)
+internal abstract class StreamSubject<T>(WaitKey waitKey, RecordRange<T> range)
     where T : class
 {
     // The objects and references of a deleted record, without its name.
     protected const long DeletionBytes = 32;
 
-    public FeedSubject Feed => feed;
+    public WaitKey WaitKey => waitKey;
 
     public RecordRange<T> Range => range;
 
@@ -28,7 +28,7 @@ internal abstract class StreamSubject<T>(FeedSubject feed, RecordRange<T> range)
     public ulong ComputeScope(Authorizer permissions)
     {
         const ulong Prime = 0x100000001b3;
-        var hash = feed.Prefix is null ? ~permissions.RulesHash : permissions.RulesHash;
+        var hash = waitKey.Prefix is null ? ~permissions.RulesHash : permissions.RulesHash;
         foreach (var it in range.Prefix.Span)
         {
             hash = unchecked((hash ^ it) * Prime);
@@ -47,7 +47,7 @@ internal abstract class StreamSubject<T>(FeedSubject feed, RecordRange<T> range)
 }
 
 internal sealed class PrefixSubject(ByteString prefix, AclSettings acl)
-    : StreamSubject<DirEntry>(new FeedSubject(prefix.Span), RecordRange.ForPrefix(prefix))
+    : StreamSubject<DirEntry>(WaitKey.ForPrefix(prefix.Span), RecordRange.ForPrefix(prefix))
 {
     public override RpcError? RequireList(Authorizer permissions) => permissions.RequireKeyList(Range.Prefix.Span, acl);
 
@@ -67,10 +67,7 @@ internal sealed class PrefixSubject(ByteString prefix, AclSettings acl)
 }
 
 internal sealed class ServiceSubject(string service)
-    : StreamSubject<CheckServiceNode>(
-        new FeedSubject(isConnect: false, service, peer: ""),
-        RecordRange.ForService(service)
-    )
+    : StreamSubject<CheckServiceNode>(WaitKey.ForService(service), RecordRange.ForService(service))
 {
     public override bool CanRead(Authorizer permissions, CheckServiceNode record) => permissions.CanRead(record);
 

@@ -1,4 +1,4 @@
-using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
@@ -7,20 +7,30 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-// The part of the feeds that serves the change stream. While the state has an epoch (see HistoryEpochs), the writes of
-// all subjects stay in a history, for as long as the slowest allowed subscriber would keep them, and at most for
-// HistoryAgeMax.
-internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordObserver<SystemMetadataEntry>
+/// <summary>
+/// Keeps the recent writes of KV entries and instances for the change stream, and wakes the streams that wait for a
+/// write. It keeps writes only while the state has an epoch (see <see cref="HistoryEpochs"/>). Thread-safe.
+/// </summary>
+internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, TimeProvider time)
+    : IRecordObserver<CheckServiceNode>,
+        IRecordObserver<DirEntry>,
+        IRecordObserver<SystemMetadataEntry>
 {
     // A client that was away for longer reads the state again. Without this limit, a quiet cluster would return a
     // deleted secret for months.
     private static readonly TimeSpan HistoryAgeMax = TimeSpan.FromHours(1);
 
-    // The number of feeds for each length of a KV prefix.
-    private readonly Dictionary<int, int> _prefixLengths = [];
+    // With a heap of 1 GiB, the history holds about 100,000 small writes. The oldest writes are dropped at the limit.
+    private readonly long _bytesMax = Math.Clamp(
+        MemoryShares.OfCaches.ChangeStreamHistory.ToBytes(memoryBytes),
+        1024 * 1024,
+        128 * 1024 * 1024
+    );
 
-    // Only the apply loop uses this list. It wakes the waiters after it has released the lock, which they need first.
-    private readonly List<FeedWaiter> _woken = [];
+    // Guards the following fields, and the histories of the tables.
+    private readonly Lock _gate = new();
+    private readonly ChangeStreamWaiters _waiters = new();
+    private long _weight;
 
     // Only the apply loop writes the epoch, so that loop may read it without the lock.
     private ulong _epoch;
@@ -37,7 +47,7 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
     public ChangeHistory<CheckServiceNode> Instances { get; } = new();
 
     /// <summary>A client gets the state again instead of a larger change, because a state comes in pages.</summary>
-    public long ChangeBytesMax => _behindMax / 4;
+    public long ChangeBytesMax => _bytesMax / 4;
 
     /// <summary>The stored epoch or 0, and whether an operator may have restored it from a snapshot.</summary>
     public (ulong Value, bool IsRestored) Epoch
@@ -61,6 +71,8 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
             }
         }
     }
+
+    bool IRecordObserver<CheckServiceNode>.IsObserving => KeepsHistory;
 
     bool IRecordObserver<DirEntry>.IsObserving => KeepsHistory;
 
@@ -88,14 +100,13 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
     /// </returns>
     public async ValueTask<ulong> WaitAsync<T>(
         ChangeHistory<T> history,
-        FeedSubject subject,
+        WaitKey subject,
         ulong after,
         CancellationToken ended
     )
         where T : class
     {
-        var waiter = new FeedWaiter();
-        ChangeFeed feed;
+        var waiter = new ChangeStreamWaiter(subject);
         lock (_gate)
         {
             if (history.Index != after)
@@ -103,16 +114,14 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
                 return after;
             }
 
-            feed = GetFeedLocked(subject);
-            feed.Waiters.Add(waiter);
+            _waiters.Add(waiter);
         }
 
         using var registration = ended.Register(() => waiter.Signal.TrySetResult());
         await waiter.Signal.Task;
         lock (_gate)
         {
-            feed.Waiters.Remove(waiter);
-            RemoveIfUnusedLocked(feed);
+            _waiters.Remove(waiter);
             return Math.Max(after, waiter.UnchangedUpTo ?? history.Index);
         }
     }
@@ -166,6 +175,29 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
         }
     }
 
+    void IRecordObserver<CheckServiceNode>.Changed(
+        ulong index,
+        StateVersion version,
+        IReadOnlyList<RecordWrite<CheckServiceNode>> changes,
+        StateChange? whole
+    )
+    {
+        // The store also reports the changes of config entries, which the change stream does not send.
+        if (changes.Count == 0)
+        {
+            return;
+        }
+
+        var weight = FeedWeight.Of(changes);
+        lock (_gate)
+        {
+            AppendLocked(Instances, index, changes, weight);
+            _waiters.Take(changes, unchangedUpTo: index - 1);
+        }
+
+        _waiters.WakeTaken();
+    }
+
     void IRecordObserver<DirEntry>.Changed(
         ulong index,
         StateVersion version,
@@ -176,31 +208,11 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
         var weight = FeedWeight.Measure(changes);
         lock (_gate)
         {
-            AppendLocked(Entries, index, changes);
-            AddWeightLocked(weight);
-            ByteString? previous = null;
-            foreach (var (before, after) in changes)
-            {
-                var key = (after ?? before)!.Key; // A write has at least one of its records.
-
-                // The prefixes that this key shares with the previous key have been looked up already.
-                var shared = previous is { } known ? key.Span.CommonPrefixLength(known.Span) : -1;
-                previous = key;
-                foreach (var length in _prefixLengths.Keys)
-                {
-                    if (
-                        length > shared
-                        && length <= key.Length
-                        && _feeds.TryGetValue(new(key.Span[..length]), out var feed)
-                    )
-                    {
-                        TakeWaitersLocked(feed, index - 1);
-                    }
-                }
-            }
+            AppendLocked(Entries, index, changes, weight);
+            _waiters.Take(changes, unchangedUpTo: index - 1);
         }
 
-        WakeWaiters();
+        _waiters.WakeTaken();
     }
 
     void IRecordObserver<SystemMetadataEntry>.Changed(
@@ -218,8 +230,19 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
                 RestartHistoryLocked(index);
             }
 
-            WakeWaiters();
+            _waiters.WakeTaken();
         }
+    }
+
+    void IRecordObserver<CheckServiceNode>.Replaced()
+    {
+        lock (_gate)
+        {
+            _isRestored = store.SavedAt != store.ReplacedAt;
+            RestartHistoryLocked(store.ReplacedAt);
+        }
+
+        _waiters.WakeTaken();
     }
 
     // The store calls each observer, and the observer of the instances handles the snapshot for all tables.
@@ -227,16 +250,19 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
 
     void IRecordObserver<SystemMetadataEntry>.Replaced() { }
 
-    private void AppendLocked<T>(ChangeHistory<T> history, ulong index, IReadOnlyList<RecordWrite<T>> writes)
+    private void AppendLocked<T>(
+        ChangeHistory<T> history,
+        ulong index,
+        IReadOnlyList<RecordWrite<T>> writes,
+        long weight
+    )
         where T : class
     {
-        if (KeepsHistory && writes.Count > 0)
-        {
-            history.Append(
-                new HistoryEntry<T>(index, _weight, AppendedAt.ToDateTimeOffset().ToUnixTimeSeconds(), writes)
-            );
-            history.Advance(index, store.View());
-        }
+        history.Append(new HistoryEntry<T>(index, _weight, AppendedAt.ToDateTimeOffset().ToUnixTimeSeconds(), writes));
+        history.Advance(index, store.View());
+        _weight += weight;
+        Entries.DropBefore(_weight - _bytesMax);
+        Instances.DropBefore(_weight - _bytesMax);
     }
 
     private void ExpireLocked()
@@ -252,26 +278,6 @@ internal sealed partial class ChangeFeeds : IRecordObserver<DirEntry>, IRecordOb
         var view = KeepsHistory ? store.View() : null;
         Entries.Restart(index, view);
         Instances.Restart(index, view);
-        foreach (var feed in _feeds.Values)
-        {
-            TakeWaitersLocked(feed, unchangedUpTo: 0);
-        }
-    }
-
-    private void TakeWaitersLocked(ChangeFeed feed, ulong unchangedUpTo)
-    {
-        foreach (var waiter in feed.Waiters)
-        {
-            waiter.UnchangedUpTo = unchangedUpTo;
-            _woken.Add(waiter);
-        }
-
-        feed.Waiters.Clear();
-    }
-
-    private void WakeWaiters()
-    {
-        _woken.ForEach(static waiter => waiter.Signal.TrySetResult());
-        _woken.Clear();
+        _waiters.TakeAll();
     }
 }

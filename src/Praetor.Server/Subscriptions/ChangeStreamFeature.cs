@@ -1,0 +1,34 @@
+namespace Praetor.Server.Subscriptions;
+
+/// <summary>Builds the server's side of the change stream.</summary>
+internal static class ChangeStreamFeature
+{
+    public static void AddTo(ServerCore core)
+    {
+        var history = core.ChangeStreamHistory;
+        core.Store.ObserveInstances(history);
+        core.Store.ObserveKv(history);
+        core.Store.ObserveMetadata(history);
+
+        var epochs = new HistoryEpochs(
+            history,
+            core.Raft,
+            core.Forwarding,
+            core.VersionGate,
+            core.VersionLimits,
+            core.Proposals,
+            core.NewRandom()
+        );
+        epochs.AddTo(core.Methods);
+        core.LeaderTasks.AddRounds(epochs.RenewAfterRestoreAsync);
+        new ChangeHandlers(
+            history,
+            epochs,
+            core.Raft,
+            core.Tokens,
+            core.Metrics.CreateChanges(history),
+            core.Time,
+            core.Leaving
+        ).AddTo(core.Methods);
+    }
+}
