@@ -1,11 +1,11 @@
-"""The figures of one run of run.py, and how they are written into docs/performance.md: two tables between the page's markers, and a plot."""
+"""The figures of one run of run.py, and how they are written into docs/contribute/measurements.md: two tables and a plot."""
 
 import dataclasses
 import html
 import pathlib
 
-PAGE = pathlib.Path(__file__).resolve().parent.parent / "docs/performance.md"
-PLOT = "images/performance.svg"
+PAGE = pathlib.Path(__file__).resolve().parent.parent / "docs/contribute/measurements.md"
+PLOT = "../images/performance.svg"
 BEGIN, END = "<!-- bench/run.py --write replaces what follows -->", "<!-- end of what bench/run.py writes -->"
 
 # Sides of a comparison, as run.py names them; the agent's name is empty. The colours differ in brightness too.

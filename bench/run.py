@@ -11,7 +11,7 @@ PUT with and without a snapshot being written), health (50 instances), dns3 and 
 socket that sends the same bytes), through_client (health, DNS and registration at a client agent, beside the same at its server),
 journal (writes of keys and checks, beside a server whose journal is off).
 Prints medians and the share of the floor; for reads also those of nginx and Knot, if they are
-installed. Needs wrk, and dnsperf for DNS. --write replaces the figures of docs/performance.md and its plot with those of this run.
+installed. Needs wrk, and dnsperf for DNS. --write replaces the figures of docs/contribute/measurements.md and its plot.
 Everything listens on loopback, is bounded in time and is stopped by its PID.
 """
 

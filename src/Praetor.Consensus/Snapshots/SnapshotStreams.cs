@@ -8,7 +8,7 @@ namespace Praetor.Consensus.Snapshots;
 /// </summary>
 internal sealed class StateWriteStream(IDiskFile file, Crc64 checksum) : Stream
 {
-    // What a disk writes within the time of a few log syncs. Measured: docs/performance.md, PUT during a snapshot.
+    // What a disk writes within the time of a few log syncs. The case snapshot_p99 of bench/run.py measures it.
     private const int SyncEvery = 512 << 10;
 
     private readonly byte[] _buffer = new byte[256 << 10];
