@@ -4,7 +4,7 @@ using Praetor.Gossip.Swim;
 namespace Praetor.TestKit.Gossip;
 
 /// <summary>
-/// Prints measurements of gossip as tables for docs/gossip.md: virtual time, the shipping core and codec.
+/// Prints the tables of docs/contribute/gossip-measurements.md: virtual time, the shipping core and codec.
 /// </summary>
 /// <param name="output">Where.</param>
 /// <param name="seeds">How many runs a figure is of.</param>
