@@ -1,4 +1,4 @@
-"""The figures of one run of run.py, and how they are written into docs/contribute/measurements.md: two tables and a plot."""
+"""The figures of one run of run.py, and how they are written into docs/contribute/measurements.md."""
 
 import dataclasses
 import html

@@ -12,7 +12,8 @@ using Praetor.Floor;
 //
 //   Praetor.Floor PORT FOLDER BYTES single|replicated
 //
-// BYTES is the size of a log entry, as docs/contribute/measurements.md gives it. `replicated` writes as a group of three does.
+// BYTES is the size of a log entry, as docs/contribute/measurements.md gives it.
+// `replicated` writes as a group of three does.
 // Datagrams to the same port get the posted bytes too.
 if (args is not [var port, var directory, var size, ("single" or "replicated") and var mode])
 {
