@@ -54,10 +54,10 @@ blocks() {
        open { text = text substr($0, indent) "\r" }' "$root/$1"
 }
 
-# block PHRASE: the one block of the page that has this phrase.
+# block PHRASE: the one block of the page that has this phrase. Identical blocks count as one block.
 block() {
   local found
-  found=$(blocks "$page" | grep -F -- "$1") || true
+  found=$(blocks "$page" | grep -F -- "$1" | LC_ALL=C sort -u) || true
   if [ "$(grep -c . <<<"$found")" != 1 ]; then
     echo "$page must have one block with: $1" >&2
     return 1
@@ -90,6 +90,33 @@ followed() {
     return 1
   fi
   echo "ok: the commands of $page"
+}
+
+# stable FILE: the text without empty lines, and without what differs between runs: IDs, Raft indexes, the width of columns, and the
+# line with which bash reports a killed job.
+stable() {
+  sed -E '/^$/d; /: line [0-9]+: +[0-9]+ Killed /d; s/\b[0-9a-f]{8}(-[0-9a-f-]{27})?\b/ID/g; s/((Create|Modify)Index":) ?[0-9]+/\1/g; s/\s+/ /g; s/ $//' "$1"
+}
+
+# matches EXPECTED ACTUAL: compares two files line by line. In the first file, "..." stands for any text within its line.
+matches() {
+  local patterns lines line
+  mapfile -t patterns < <(stable "$1" | sed -E 's/[][\\.*+?(){}|^$]/\\&/g; s/(\\\.){3}/.*/g')
+  mapfile -t lines < <(stable "$2")
+  [ "${#patterns[@]}" = "${#lines[@]}" ] || return
+  for line in "${!lines[@]}"; do [[ ${lines[line]} =~ ^${patterns[line]}$ ]] || return; done
+}
+
+# shown PHRASE FILE [SED]: fails unless the file matches the output that the page shows in the block with the phrase. SED replaces
+# other values that differ between runs with "...".
+shown() {
+  local found
+  found=$(block "$1") || return
+  tr '\r' '\n' <<<"${found#* }" | sed -E "${3:-}" >"$work/shown"
+  matches "$work/shown" "$2" && return
+  echo "$page shows other output (<) than the command prints (>):"
+  diff "$work/shown" "$2"
+  return 1
 }
 
 fails() { ! "$@"; }

@@ -11,21 +11,6 @@ addresses=()
 for index in "${!pages[@]}"; do addresses+=("h$index=10.0.0.$((11 + index))"); done
 machines "${addresses[@]}"
 
-# stable FILE: the text without empty lines, and without what differs between runs: IDs, Raft indexes, the width of columns, and the
-# line with which bash reports a killed job.
-stable() {
-  sed -E '/^$/d; /: line [0-9]+: +[0-9]+ Killed /d; s/\b[0-9a-f]{8}(-[0-9a-f-]{27})?\b/ID/g; s/((Create|Modify)Index":) ?[0-9]+/\1/g; s/\s+/ /g; s/ $//' "$1"
-}
-
-# matches EXPECTED ACTUAL: compares two files line by line. In the first file, "..." stands for any text within its line.
-matches() {
-  local patterns lines line
-  mapfile -t patterns < <(stable "$1" | sed -E 's/[][\\.*+?(){}|^$]/\\&/g; s/(\\\.){3}/.*/g')
-  mapfile -t lines < <(stable "$2")
-  [ "${#patterns[@]}" = "${#lines[@]}" ] || return
-  for line in "${!lines[@]}"; do [[ ${lines[line]} =~ ^${patterns[line]}$ ]] || return; done
-}
-
 for index in "${!pages[@]}"; do
   page=${pages[index]} run=$work/run$index number=0 previous=
   mkdir -p "$run/files"
