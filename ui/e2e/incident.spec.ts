@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { until, urlOf } from './estate/Estate';
+import { buildAgentUrl, until } from './estate/Estate';
 import { expect, openSecured, test } from './fixtures';
 import { button, card, firstColumn, link, row, submit } from './locators';
 
@@ -71,7 +71,7 @@ test('an external service is registered and weighted, and its node is removed', 
 });
 
 test('the instances of a client agent are changed from the web UI of another datacenter', async ({ page, estate }) => {
-  await page.goto(`${urlOf(estate.agent('dr-1'))}/ui/dc1/services`);
+  await page.goto(`${buildAgentUrl(estate.agent('dr-1'))}/ui/dc1/services`);
   await act(page, 'Register', { 'Service name': 'cart', Address: '127.0.0.1', Port: '1', Node: 'app-1' });
   const id = 'cart-127.0.0.1-1';
   await link(page, id).press('Enter');

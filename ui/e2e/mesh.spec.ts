@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { until, urlOf } from './estate/Estate';
+import { buildAgentUrl, until } from './estate/Estate';
 import { callApi, withTraffic } from './estate/mesh';
 import { binary } from './estate/setup';
 import { expect, test } from './fixtures';
@@ -159,17 +159,17 @@ test('a canary receives the share that was asked for, and an overlap is shown be
 });
 
 test('in a mesh of 200 services, a selected service shows only its neighbours, with whole names', async ({ page }) => {
-  const nameOf = (n: number) => `checkout-notification-worker-eu-${n % 200}`;
-  const Services = Array.from({ length: 200 }, (_, n) => ({ Name: nameOf(n), Sidecars: 1, Healthy: 1 }));
+  const formatName = (n: number) => `checkout-notification-worker-eu-${n % 200}`;
+  const Services = Array.from({ length: 200 }, (_, n) => ({ Name: formatName(n), Sidecars: 1, Healthy: 1 }));
   const Edges = Services.flatMap(({ Name }, n) =>
-    [1, 7].map((step) => ({ Source: Name, Destination: nameOf(n + step), Declared: true, Action: 'allow' })),
+    [1, 7].map((step) => ({ Source: Name, Destination: formatName(n + step), Declared: true, Action: 'allow' })),
   );
   await page.route('**/v1/praetor/mesh/topology?*', (route) => route.fulfill({ json: { Services, Edges } }));
   await page.setViewportSize({ width: 1366, height: 800 });
   await page.goto('topology');
-  await page.getByTitle(nameOf(150)).press('Enter');
+  await page.getByTitle(formatName(150)).press('Enter');
   const names = page.locator('.mesh-graph strong');
-  await expect(names).toHaveText([143, 149, 150, 151, 157].map(nameOf));
+  await expect(names).toHaveText([143, 149, 150, 151, 157].map(formatName));
   for (const name of await names.all()) {
     await expect(name).toBeInViewport({ ratio: 1 });
     expect(await name.evaluate((it) => it.scrollHeight - it.clientHeight)).toBeLessThanOrEqual(1);
@@ -246,7 +246,7 @@ test('a sidecar with a certificate of another key is not up to date', async ({ p
 // Agents spread their renewals over half a minute.
 test('follow a rotation, and find the proxy that is behind', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
   const webProxy = Number(process.env.PRAETOR_WEB_PROXY);
-  await page.goto(`${urlOf(mesh.agent('mesh-2'))}/ui/dc1/mesh/certificates`);
+  await page.goto(`${buildAgentUrl(mesh.agent('mesh-2'))}/ui/dc1/mesh/certificates`);
   await expect(card(page, 'Rotation')).toContainText('3 of 3 sidecars');
   await expect(card(page, 'Certificates of sidecars').getByRole('progressbar')).toHaveCount(3);
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { until, urlOf } from './estate/Estate';
+import { buildAgentUrl, until } from './estate/Estate';
 import { expect, expectAccessible, test } from './fixtures';
 import { button, card, connection, link, row, submit } from './locators';
 
@@ -34,7 +34,10 @@ test('the web UI follows a killed leader, and names the outage before the lost s
   await expect(card(page, 'Servers')).toContainText('Tolerates the failure of 1 server');
   const first = await estate.leader();
   for (const Name of ['cron', 'ntp'])
-    await estate.put(`${urlOf(first)}/v1/agent/service/register`, { Name, Check: { TTL: '1h', Status: 'passing' } });
+    await estate.put(`${buildAgentUrl(first)}/v1/agent/service/register`, {
+      Name,
+      Check: { TTL: '1h', Status: 'passing' },
+    });
   process.kill(first.pid, 'SIGKILL');
   await expect(card(page, 'Gossip pool')).toContainText(first.name);
   await expect(row(page, first.name)).toContainText('Unhealthy');

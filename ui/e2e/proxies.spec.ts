@@ -1,4 +1,4 @@
-import { urlOf } from './estate/Estate';
+import { buildAgentUrl } from './estate/Estate';
 import { expect, test } from './fixtures';
 import { button, submit } from './locators';
 
@@ -7,7 +7,7 @@ for (const [address, actions] of [
   ['services/twin/instances/app-1/twin', ['Start maintenance', 'Deregister']],
 ] as const) {
   test(`changes of ${address} reach its agent when a load balancer sends them to another`, async ({ page, estate }) => {
-    const other = urlOf(estate.agent('server-1'));
+    const other = buildAgentUrl(estate.agent('server-1'));
     if (address.includes('twin')) await estate.put('/v1/agent/service/register', { Name: 'twin' });
     await page.route(/maintenance|deregister|agent-command/, async (route) => {
       const request = route.request();

@@ -6,7 +6,7 @@ export interface Agent {
   pid: number;
 }
 
-export const urlOf = (agent: Agent) => `http://${agent.address}:8500`;
+export const buildAgentUrl = (agent: Agent) => `http://${agent.address}:8500`;
 
 export const managementSecret = '5ec00000-0000-4000-8000-000000000001';
 
@@ -29,7 +29,7 @@ export class Estate {
 
   /** The agent that serves the web UI in the tests. */
   get url() {
-    return urlOf(this.agent(this.entry.name));
+    return buildAgentUrl(this.agent(this.entry.name));
   }
 
   agent(name: string): Agent {

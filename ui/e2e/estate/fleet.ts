@@ -1,7 +1,7 @@
 import type { Estate } from './Estate';
 
 /** Registers ten checked instances on each node, by default all of the service `fleet`. Returns the function that removes them. */
-export async function registerFleet(estate: Estate, instances: number, nameOf = (_: number) => 'fleet') {
+export async function registerFleet(estate: Estate, instances: number, formatName = (_: number) => 'fleet') {
   const nodes = Array.from({ length: instances / 10 }, (_, n) => ({
     Node: `host-${n}`,
     Address: `10.2.${n >> 8}.${n & 255}`,
@@ -12,8 +12,8 @@ export async function registerFleet(estate: Estate, instances: number, nameOf = 
       {
         Service: {
           Verb: 'set',
-          Node: nodeOf(n),
-          Service: { ID: `fleet-${n}`, Service: nameOf(n), Port: 9000 + (n % 10), Tags: ['v1'] },
+          Node: formatNodeName(n),
+          Service: { ID: `fleet-${n}`, Service: formatName(n), Port: 9000 + (n % 10), Tags: ['v1'] },
         },
       },
       setFleetCheck(n, 'passing'),
@@ -26,8 +26,8 @@ export async function registerFleet(estate: Estate, instances: number, nameOf = 
 export const setFleetCheck = (n: number, Status: string) => ({
   Check: {
     Verb: 'set',
-    Check: { Node: nodeOf(n), CheckID: `ready-${n}`, ServiceID: `fleet-${n}`, Name: 'Readiness', Status },
+    Check: { Node: formatNodeName(n), CheckID: `ready-${n}`, ServiceID: `fleet-${n}`, Name: 'Readiness', Status },
   },
 });
 
-const nodeOf = (n: number) => `host-${Math.floor(n / 10)}`;
+const formatNodeName = (n: number) => `host-${Math.floor(n / 10)}`;

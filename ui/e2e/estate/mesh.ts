@@ -1,5 +1,5 @@
 import { createServer } from 'node:http';
-import { type Estate, until, urlOf } from './Estate';
+import { buildAgentUrl, type Estate, until } from './Estate';
 
 const upstreamPort = 9100;
 
@@ -41,7 +41,7 @@ export async function seedMesh(mesh: Estate, run: (name: string, parameters: str
     run(`${agent}-proxy`, [
       'connect',
       'proxy',
-      `-http-addr=${urlOf(mesh.agent(agent))}`,
+      `-http-addr=${buildAgentUrl(mesh.agent(agent))}`,
       `-grpc-addr=${mesh.agent(agent).address}:8502`,
       ...ids.map((id) => `-sidecar-for=${id}`),
     ]);
@@ -68,7 +68,7 @@ async function serve(mesh: Estate, Name: string, number: number) {
   await until(
     `${ID} is registered`,
     async () =>
-      (await mesh.put(`${urlOf(agent)}/v1/agent/service/register`, {
+      (await mesh.put(`${buildAgentUrl(agent)}/v1/agent/service/register`, {
         ID,
         Name,
         Address,

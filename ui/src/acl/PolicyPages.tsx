@@ -17,7 +17,7 @@ export function PoliciesPage({ dc }: Place) {
     <ListPage
       dc={dc}
       kind={policies}
-      textsOf={(it) => it.Datacenters ?? []}
+      listTexts={(it) => it.Datacenters ?? []}
       columns={[
         { id: 'description', title: t.description, only: 'wide', width: '50%', cell: (it) => it.Description },
         { id: 'datacenters', title: t.datacenters, width: 130, cell: (it) => it.Datacenters?.join(', ') || t.all },

@@ -15,7 +15,7 @@ export function RolesPage({ dc }: Place) {
     <ListPage
       dc={dc}
       kind={roles}
-      textsOf={grantNames}
+      listTexts={grantNames}
       columns={[
         { id: 'description', title: t.description, only: 'wide', cell: (it) => it.Description },
         { id: 'grants', title: t.grants, cell: (it) => <Tags tags={grantNames(it)} shownMax={3} /> },

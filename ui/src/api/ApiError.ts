@@ -24,7 +24,7 @@ export function rejectProxyResponse(status: number, header: (name: string) => st
 export class Interruption extends Error {}
 
 /** Classifies an error by what the user can do about it. */
-export function failureOf(error: unknown): Failure {
+export function classifyFailure(error: unknown): Failure {
   if (!(error instanceof ApiError)) return 'other';
   if (error instanceof ProxyError) return error.status >= 502 ? 'disconnected' : 'proxy';
   if (error.status === 0) return 'disconnected';
@@ -34,10 +34,10 @@ export function failureOf(error: unknown): Failure {
 }
 
 /** Whether the requested token does not exist. The API reports this with status 403, not 404. */
-export const isMissingToken = (error: unknown) => messageOf(error).includes('token does not exist');
+export const isMissingToken = (error: unknown) => formatError(error).includes('token does not exist');
 
 /** A token never existed, has expired or was deleted. */
 export const isUnknownToken = (error: unknown) =>
-  failureOf(error) === 'denied' && (isMissingToken(error) || messageOf(error).includes('ACL not found'));
+  classifyFailure(error) === 'denied' && (isMissingToken(error) || formatError(error).includes('ACL not found'));
 
-export const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
+export const formatError = (error: unknown) => (error instanceof Error ? error.message : String(error));

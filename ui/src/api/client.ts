@@ -1,4 +1,4 @@
-import { ApiError, messageOf, ProxyError, rejectProxyResponse } from './ApiError';
+import { ApiError, formatError, ProxyError, rejectProxyResponse } from './ApiError';
 import { fetchBlocking, fetchPromptly } from './connections';
 import { apiRoot } from './settings';
 import { token } from './token';
@@ -35,7 +35,7 @@ export async function request(method: string, target: string, options: RequestOp
     // A proxy may redirect to its sign-in page, which must not get the token.
     redirect: 'manual',
   }).catch((error) => {
-    throw new ApiError(0, messageOf(error));
+    throw new ApiError(0, formatError(error));
   });
   if (response.type === 'opaqueredirect') throw new ProxyError(302, 'The request was redirected.');
   rejectProxyResponse(response.status, (name) => response.headers.get(name));

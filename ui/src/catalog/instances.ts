@@ -1,17 +1,17 @@
 import { formatAddress } from '../i18n/format';
 import type { Check, Instance, NodeDump } from './types';
 
-export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+export function groupBy<T>(items: readonly T[], getKey: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {
-    const group = groups.get(keyOf(item));
+    const group = groups.get(getKey(item));
     if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
+    else groups.set(getKey(item), [item]);
   }
   return groups;
 }
 
-export function instancesOf(node: NodeDump): Instance[] {
+export function listInstances(node: NodeDump): Instance[] {
   const checks = groupBy(node.Checks ?? [], (check) => check.ServiceID);
   return (node.Services ?? []).map((service) => ({
     Node: node,
@@ -21,9 +21,10 @@ export function instancesOf(node: NodeDump): Instance[] {
 }
 
 /** The checks that decide the state of the node itself. */
-export const nodeChecksOf = (node: NodeDump) => (node.Checks ?? []).filter((check) => !check.ServiceID);
+export const listNodeChecks = (node: NodeDump) => (node.Checks ?? []).filter((check) => !check.ServiceID);
 
-export const addressOf = ({ Node, Service }: Instance) => formatAddress(Service.Address || Node.Address, Service.Port);
+export const formatInstanceAddress = ({ Node, Service }: Instance) =>
+  formatAddress(Service.Address || Node.Address, Service.Port);
 
 export const instanceKey = ({ Node, Service }: Instance) => JSON.stringify([Node.Node, Service.ID]);
 

@@ -3,7 +3,7 @@ import { path } from '../api/url';
 import { fitsInPath } from '../kv/store/names';
 import type { Live } from '../live/follow';
 import { useLive } from '../live/useLive';
-import { instancesOf } from './instances';
+import { listInstances } from './instances';
 import type { Instance, NodeDump } from './types';
 
 export const useNode = (dc: string, name: string) => useNamed(dc, '/v1/internal/ui/node/', name, nodeIn);
@@ -13,7 +13,7 @@ export const useInstances = (dc: string, service: string) => useNamed(dc, '/v1/h
 const nodeIn = (nodes: NodeDump[], name: string) => nodes.find(({ Node }) => Node === name) ?? null;
 
 const instancesIn = (nodes: NodeDump[], name: string): Instance[] =>
-  nodes.flatMap(instancesOf).filter(({ Service }) => Service.Service === name);
+  nodes.flatMap(listInstances).filter(({ Service }) => Service.Service === name);
 
 /** If the agent would reject or redirect a path with this name, which is rare, searches the whole catalog instead. */
 function useNamed<T>(dc: string, prefix: string, name: string, find: (nodes: NodeDump[], name: string) => T | null) {

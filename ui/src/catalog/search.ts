@@ -13,7 +13,7 @@ export function matches(search: string, texts: readonly string[]): boolean {
 export const distinct = (values: readonly string[]) => [...new Set(values)].filter(Boolean).sort(compareNames);
 
 /** Metadata as `key=value`, without the keys that agents add themselves. */
-export const pairsOf = (meta: Record<string, string> | null) =>
+export const formatMetaPairs = (meta: Record<string, string> | null) =>
   Object.entries(meta ?? {})
     .filter(([key]) => !key.startsWith('consul-'))
     .map(([key, value]) => `${key}=${value}`);

@@ -45,7 +45,7 @@ export const summaryPath = '/v1/praetor/summary';
 export const rowsMax = 2000;
 export const searchLengthMax = 256;
 
-export const countsOf = (counts: StateCounts): Counts => ({
+export const toCounts = (counts: StateCounts): Counts => ({
   critical: counts.Critical,
   warning: counts.Warning,
   maintenance: counts.Maintenance,

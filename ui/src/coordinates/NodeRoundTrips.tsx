@@ -49,7 +49,7 @@ export function NodeRoundTrips({ dc, node }: { dc: string; node: CatalogNode }) 
           rows.length === 0 ? (
             <p className="padded muted">{t.none}</p>
           ) : (
-            <Table label={t.title} rows={rows} columns={columns} keyOf={({ name }) => name} sortedBy="time" />
+            <Table label={t.title} rows={rows} columns={columns} getKey={({ name }) => name} sortedBy="time" />
           )
         }
       </Loaded>

@@ -31,11 +31,11 @@ export function RoundTripMap({ dc, serverNames }: { dc: string; serverNames: str
 
 function Matrix({ dc, servers, others }: { dc: string; servers: Position[]; others: Position[] }) {
   const t = useText();
-  const rowOf = (node: Position) => ({ node, worst: Math.max(...servers.map((server) => roundTrip(node, server))) });
+  const buildRow = (node: Position) => ({ node, worst: Math.max(...servers.map((server) => roundTrip(node, server))) });
   const rows = [
-    ...servers.map(rowOf),
+    ...servers.map(buildRow),
     ...others
-      .map(rowOf)
+      .map(buildRow)
       .sort((a, b) => a.worst - b.worst)
       .slice(-farthestMax),
   ];

@@ -20,7 +20,7 @@ export function DatacentersPage({ dc }: { dc: string }) {
     <Page title={t.title} summary={t.summary} question={{ http: '/v1/catalog/datacenters' }}>
       <div className="card">
         <Loaded live={useDatacenters()}>
-          {(names) => <Table label={t.title} rows={names} columns={columns} keyOf={(name) => name} sortedBy="name" />}
+          {(names) => <Table label={t.title} rows={names} columns={columns} getKey={(name) => name} sortedBy="name" />}
         </Loaded>
       </div>
       <div className="card padded stack tight">
@@ -38,10 +38,10 @@ function useColumns(dc: string): Column<string>[] {
     {},
     10,
   ).data;
-  const serversOf = (name: string) => pool?.find(({ Datacenter }) => Datacenter === name)?.Coordinates ?? [];
+  const listServers = (name: string) => pool?.find(({ Datacenter }) => Datacenter === name)?.Coordinates ?? [];
 
   function timeTo(name: string) {
-    const time = median(serversOf(dc).flatMap((from) => serversOf(name).map((to) => roundTrip(from, to))));
+    const time = median(listServers(dc).flatMap((from) => listServers(name).map((to) => roundTrip(from, to))));
     return name === dc || time === undefined ? '–' : formatMilliseconds(time);
   }
 
@@ -65,7 +65,7 @@ function useColumns(dc: string): Column<string>[] {
       id: 'servers',
       title: t.servers,
       only: 'desktop',
-      cell: (name) => <Tags tags={serversOf(name).map(({ Node }) => Node)} shownMax={3} />,
+      cell: (name) => <Tags tags={listServers(name).map(({ Node }) => Node)} shownMax={3} />,
     },
     { id: 'time', title: t.roundTrip(dc), only: 'wide', width: 190, cell: timeTo },
   ];

@@ -1,5 +1,5 @@
 import './demo.css';
-import { messageOf } from '../api/ApiError';
+import { formatError } from '../api/ApiError';
 import { toast } from '../design/Toasts';
 import { formatMilliseconds, formatNumber } from '../i18n/format';
 import { refresh } from '../live/queries';
@@ -21,7 +21,7 @@ export function DemoBar() {
   return (
     <section className="demo card padded" aria-label={t.demo}>
       <div>
-        <h2>{demo.experiment ? resultOf(demo.experiment, t) : t.invitation}</h2>
+        <h2>{demo.experiment ? formatResult(demo.experiment, t) : t.invitation}</h2>
         <div className="row muted small">
           <Condition demo={demo} />
           {demo.servers.map(({ name, role }) => (
@@ -37,7 +37,7 @@ export function DemoBar() {
   );
 }
 
-function resultOf({ action, milliseconds, calls, failed, catalogCalls, canaryCalls }: Experiment, t: Text) {
+function formatResult({ action, milliseconds, calls, failed, catalogCalls, canaryCalls }: Experiment, t: Text) {
   const failures = t.failures(formatNumber(failed), formatNumber(calls));
   if (action.startsWith('canary/'))
     return t.result(t.canaryResult(formatShare(canaryCalls / (catalogCalls || 1)), catalogCalls), failures);
@@ -54,7 +54,7 @@ function resultOf({ action, milliseconds, calls, failed, catalogCalls, canaryCal
 }
 
 /** The visits of the shop in each of the last complete seconds, oldest first. */
-function visitsOf(calls: Calls[]) {
+function countVisits(calls: Calls[]) {
   const now = calls.at(-1)?.second ?? 0;
   return Array.from({ length: chartSeconds }, (_, at) => {
     const second = now - chartSeconds + at;
@@ -65,7 +65,7 @@ function visitsOf(calls: Calls[]) {
 
 function Condition({ demo }: { demo: Demo }) {
   const t = useText();
-  const last = visitsOf(demo.calls).at(-1);
+  const last = countVisits(demo.calls).at(-1);
   if (last?.count && !last.hasFailed) return <span className="badge passing">{t.works}</span>;
   if (!demo.allowed) return <span className="badge critical">{t.failsByIntention}</span>;
   if (demo.broken) return <span className="badge critical">{t.failsByPayments}</span>;
@@ -76,7 +76,7 @@ function Visits({ calls }: { calls: Calls[] }) {
   return (
     <figure className="wide-only">
       <div className="demo-visits">
-        {visitsOf(calls).map(({ second, count, hasFailed }) => (
+        {countVisits(calls).map(({ second, count, hasFailed }) => (
           <i
             key={second}
             className={count ? (hasFailed ? 'critical' : 'passing') : undefined}
@@ -125,7 +125,7 @@ function Button({ action, label, isOn }: { action: string; label: string; isOn?:
     <button
       type="button"
       className={`button ${isOn ? 'primary' : ''}`}
-      onClick={() => press(action).then(refresh, (error) => toast(messageOf(error), 'critical'))}
+      onClick={() => press(action).then(refresh, (error) => toast(formatError(error), 'critical'))}
     >
       {label}
     </button>

@@ -3,7 +3,7 @@ import { useText } from './messages';
 
 interface Props<T> {
   items: readonly T[];
-  keyOf: (item: T) => string;
+  getKey: (item: T) => string;
   /** The number of items shown until the user asks for more. */
   first: number;
   empty: string;
@@ -13,14 +13,14 @@ interface Props<T> {
 const step = 50;
 
 /** A list whose entries differ in height. A long one is shown in steps. */
-export function Items<T>({ items, keyOf, first, empty, children }: Props<T>) {
+export function Items<T>({ items, getKey, first, empty, children }: Props<T>) {
   const t = useText();
   const [count, setCount] = useState(first);
   if (items.length === 0) return <p className="padded muted">{empty}</p>;
   return (
     <ul className="items">
       {items.slice(0, count).map((item) => (
-        <li key={keyOf(item)}>{children(item)}</li>
+        <li key={getKey(item)}>{children(item)}</li>
       ))}
       {items.length > count && (
         <li>

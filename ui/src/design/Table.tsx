@@ -19,7 +19,7 @@ interface Props<T> {
   label: string;
   rows: readonly T[];
   columns: Column<T>[];
-  keyOf: (row: T) => string;
+  getKey: (row: T) => string;
   /** The ID of the default sort column. */
   sortedBy?: string;
 }
@@ -35,7 +35,7 @@ function watchPhone(listener: () => void) {
 const useIsPhone = () => useSyncExternalStore(watchPhone, () => phone.matches);
 
 /** A table of any length. Only the rows near the viewport are rendered. The sort order is stored in the URL. */
-export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
+export function Table<T>({ label, rows, columns, getKey, sortedBy }: Props<T>) {
   const isPhone = useIsPhone();
   const [chosen, setSort] = useSearchParam('sort');
   const [id, direction] = (chosen || sortedBy || '').split(':');
@@ -49,7 +49,7 @@ export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
           {columns.map((column) => (
             <th
               key={column.id}
-              className={classOf(column)}
+              className={chooseClass(column)}
               style={{ width: isPhone ? undefined : column.width }}
               aria-sort={column.id === id ? (isDescending ? 'descending' : 'ascending') : undefined}
             >
@@ -68,24 +68,24 @@ export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
           ))}
         </tr>
       </thead>
-      <Rows rows={sorted} columns={columns} keyOf={keyOf} />
+      <Rows rows={sorted} columns={columns} getKey={getKey} />
     </table>
   );
 }
 
 /** This is a separate component so that scrolling does not sort the rows again. */
-function Rows<T>({ rows, columns, keyOf }: Omit<Props<T>, 'label'>) {
+function Rows<T>({ rows, columns, getKey }: Omit<Props<T>, 'label'>) {
   const rowHeight = useIsPhone() ? 64 : 44;
   const { ref, start, end, before, after } = useVisibleRows<HTMLTableSectionElement>(rows.length, rowHeight);
-  const keys = useMemo(() => rows.map(keyOf), [rows, keyOf]);
+  const keys = useMemo(() => rows.map(getKey), [rows, getKey]);
   useSteadyRows(ref, keys, rowHeight);
   return (
     <tbody ref={ref}>
       {before > 0 && <tr style={{ height: before }} />}
       {rows.slice(start, end).map((row, offset) => (
-        <tr key={keyOf(row)} aria-rowindex={start + offset + 2} style={{ height: rowHeight }}>
+        <tr key={getKey(row)} aria-rowindex={start + offset + 2} style={{ height: rowHeight }}>
           {columns.map((column) => (
-            <td key={column.id} className={classOf(column)}>
+            <td key={column.id} className={chooseClass(column)}>
               {column.cell(row)}
             </td>
           ))}
@@ -96,4 +96,4 @@ function Rows<T>({ rows, columns, keyOf }: Omit<Props<T>, 'label'>) {
   );
 }
 
-const classOf = ({ only }: { only?: string }) => only && `${only}-only`;
+const chooseClass = ({ only }: { only?: string }) => only && `${only}-only`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shiftOf } from './useSteadyRows';
+import { computeShift } from './useSteadyRows';
 
 test.each([
   ['rows added above', 'xyabcdef', 2],
@@ -7,5 +7,5 @@ test.each([
   ['the first row of the window sorted to the top', 'cabdef', 0],
   ['all rows of the window removed', 'ab', 0],
 ])('the shift after %s', (_, after, shift) => {
-  expect(shiftOf([...'abcdef'], [...after], 2)).toBe(shift);
+  expect(computeShift([...'abcdef'], [...after], 2)).toBe(shift);
 });

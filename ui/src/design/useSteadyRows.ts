@@ -8,7 +8,7 @@ export function useSteadyRows(list: RefObject<HTMLElement | null>, keys: readonl
   const previous = useRef(keys);
   useLayoutEffect(() => {
     const first = Math.floor(-(list.current?.getBoundingClientRect().top ?? 0) / rowHeight);
-    const shift = first > 0 ? shiftOf(previous.current, keys, first) : 0;
+    const shift = first > 0 ? computeShift(previous.current, keys, first) : 0;
     if (shift) scrollBy(0, shift * rowHeight);
     previous.current = keys;
   }, [list, keys, rowHeight]);
@@ -21,7 +21,7 @@ const sampleLength = 15;
  * Returns how many positions the rows starting at `first` have moved. It uses the median, so that the view does not
  * follow a single row that was sorted elsewhere.
  */
-export function shiftOf(before: readonly string[], after: readonly string[], first: number): number {
+export function computeShift(before: readonly string[], after: readonly string[], first: number): number {
   const shifts = before.slice(first, first + sampleLength).flatMap((key, offset) => {
     const position = after.indexOf(key);
     return position < 0 ? [] : position - first - offset;

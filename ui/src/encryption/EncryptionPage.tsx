@@ -1,4 +1,4 @@
-import { messageOf } from '../api/ApiError';
+import { formatError } from '../api/ApiError';
 import { settings } from '../api/settings';
 import { Card } from '../design/Card';
 import { Items } from '../design/Items';
@@ -40,19 +40,19 @@ export function EncryptionPage() {
 function GossipKeys() {
   const t = useText();
   const live = useOnce<Keyring[]>('/v1/operator/keyring');
-  const poolOf = (ring: Keyring) => (ring.WAN ? 'WAN' : `LAN ${ring.Datacenter}`);
+  const formatPool = (ring: Keyring) => (ring.WAN ? 'WAN' : `LAN ${ring.Datacenter}`);
   return (
     <Card title={t.keys}>
-      {/keyring is empty/i.test(messageOf(live.error)) ? (
+      {/keyring is empty/i.test(formatError(live.error)) ? (
         <p className="padded muted">{t.noKeys}</p>
       ) : (
         <Loaded live={live}>
           {(rings) => (
-            <Items items={rings} keyOf={poolOf} first={30} empty={t.noKeys}>
+            <Items items={rings} getKey={formatPool} first={30} empty={t.noKeys}>
               {(ring) =>
                 Object.entries(ring.Keys ?? {}).map(([key, count]) => (
                   <div key={key} className="row">
-                    <h3>{poolOf(ring)}</h3>
+                    <h3>{formatPool(ring)}</h3>
                     <code>{key.slice(0, shownKeyLength)}…</code>
                     <StateBadge
                       state={count === ring.NumNodes ? 'passing' : 'warning'}
@@ -73,10 +73,10 @@ function GossipKeys() {
 function Certificates() {
   const t = useText();
   return (
-    <Card title={t.certificates} aside={t.certificatesOf(settings.LocalDatacenter)}>
+    <Card title={t.certificates} aside={t.formatCertificateScope(settings.LocalDatacenter)}>
       <Loaded live={useOnce<{ Agents: AgentStatus[] }>('/v1/praetor/status')}>
         {({ Agents }) => (
-          <Items items={Agents} keyOf={({ Node }) => Node} first={30} empty={t.noCertificate}>
+          <Items items={Agents} getKey={({ Node }) => Node} first={30} empty={t.noCertificate}>
             {({ Node, Report, ReportError, Failure }) => (
               <>
                 <h3>{Node}</h3>

@@ -30,7 +30,7 @@ export function EventsPage() {
       <div className="card">
         <Loaded live={useLive<UserEvent[]>('/v1/event/list', {}, pollSeconds)}>
           {(events) => (
-            <Items items={events.toReversed()} keyOf={({ ID }) => ID} first={30} empty={t.none}>
+            <Items items={events.toReversed()} getKey={({ ID }) => ID} first={30} empty={t.none}>
               {({ ID, Name, Payload, NodeFilter, ServiceFilter, TagFilter }) => (
                 <div className="stack tight">
                   <div className="row">

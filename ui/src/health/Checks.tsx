@@ -25,7 +25,7 @@ export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] })
       title={t.checks}
       aside={checks[0] && (hasAgent(checks) ? t.reportedBy(checks[0].Node) : t.reportedExternally)}
     >
-      <Items items={sorted} keyOf={checkKey} first={30} empty={t.noChecks}>
+      <Items items={sorted} getKey={checkKey} first={30} empty={t.noChecks}>
         {(check) => (
           <div className="stack tight">
             <div className="row">

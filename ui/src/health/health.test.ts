@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { check, node, service } from '../catalog/examples';
-import { instancesOf } from '../catalog/instances';
-import { countStates, decidingCheck, stateOf, stateOfService } from './health';
+import { listInstances } from '../catalog/instances';
+import { computeState, countStates, decidingCheck, stateOfService } from './health';
 import { formatOutput, reasonIn } from './output';
 
 test('a check of the node counts for every instance on it, and maintenance hides a failure', () => {
@@ -11,14 +11,14 @@ test('a check of the node counts for every instance on it, and maintenance hides
     check('2', 'critical', 'b'),
     check('_service_maintenance:b', 'critical', 'b'),
   ];
-  const instances = instancesOf(
+  const instances = listInstances(
     node(
       'n',
       ['a', 'b', 'c'].map((id) => service('web', id)),
       checks,
     ),
   );
-  expect(instances.map(({ Checks }) => stateOf(Checks))).toEqual(['critical', 'maintenance', 'warning']);
+  expect(instances.map(({ Checks }) => computeState(Checks))).toEqual(['critical', 'maintenance', 'warning']);
 });
 
 test('a failed agent explains a failure better than the last result that it reported', () => {

@@ -26,12 +26,12 @@ export function decidingCheck(checks: readonly Check[]): Check | undefined {
 }
 
 /** Without checks the state is passing, as it is for DNS. */
-export function stateOf(checks: readonly Check[]): State {
+export function computeState(checks: readonly Check[]): State {
   const check = decidingCheck(checks);
   return check ? stateOfCheck(check) : 'passing';
 }
 
-export const reasonOf = (check: Check) => reasonIn(check.Output) || check.Notes || check.Name;
+export const findReason = (check: Check) => reasonIn(check.Output) || check.Notes || check.Name;
 
 export function countStates(all: readonly State[]): Counts {
   const counts = { critical: 0, warning: 0, maintenance: 0, passing: 0 };
@@ -39,7 +39,7 @@ export function countStates(all: readonly State[]): Counts {
   return counts;
 }
 
-export const totalOf = (counts: Counts) => states.reduce((sum, state) => sum + counts[state], 0);
+export const sumCounts = (counts: Counts) => states.reduce((sum, state) => sum + counts[state], 0);
 
 /**
  * A service is critical only if an instance has failed and DNS has no instance left to return. The servers rank

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { distinct } from '../catalog/search';
-import { type Cause, serviceOf } from './causes';
-import { EventRow, subjectOf } from './EventRow';
+import { type Cause, parseServiceName } from './causes';
+import { describeSubject, EventRow } from './EventRow';
 import type { JournalEvent } from './journal';
 import { useText } from './messages';
 
@@ -19,8 +19,8 @@ export function CauseRow({
 }) {
   const t = useText();
   const [isExpanded, setExpanded] = useState(false);
-  const nameOf = (event: JournalEvent) => serviceOf(event) ?? subjectOf(dc, event).label;
-  const names = distinct(events.map(nameOf)).filter((name) => name !== nameOf(lead));
+  const formatName = (event: JournalEvent) => parseServiceName(event) ?? describeSubject(dc, event).label;
+  const names = distinct(events.map(formatName)).filter((name) => name !== formatName(lead));
   return (
     <>
       <EventRow dc={dc} event={lead} onOpen={() => onOpen(lead)}>

@@ -5,7 +5,7 @@ import { Diff } from '../kv/editor/Diff';
 import type { Content } from '../kv/store/entry';
 import { Loaded } from '../live/Loaded';
 import { useResponse } from '../live/useResponse';
-import { Author, subjectOf } from './EventRow';
+import { Author, describeSubject } from './EventRow';
 import { isOfEntry, type JournalEvent, readVersions } from './journal';
 import { Moment } from './Moment';
 import { useText } from './messages';
@@ -19,7 +19,7 @@ export default function ChangeDialog({ dc, event, onClose }: { dc: string; event
   const Restore = event.Kind === 'key' ? RestoreKey : isOfEntry(event) ? RestoreEntry : undefined;
   if (Restore && content) return <Restore dc={dc} name={event.Name} content={content} onClose={onClose} />;
   return (
-    <Dialog title={`${t[event.Kind]} ${subjectOf(dc, event).label}`} isWide isLight onClose={onClose}>
+    <Dialog title={`${t[event.Kind]} ${describeSubject(dc, event).label}`} isWide isLight onClose={onClose}>
       <p className="row muted small">
         <Moment time={event.Time} />
         <Author event={event} />

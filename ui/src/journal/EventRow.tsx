@@ -18,7 +18,7 @@ interface Props {
 
 export function EventRow({ dc, event, isRelated, onOpen, children }: Props) {
   const t = useText();
-  const { label, to } = subjectOf(dc, event);
+  const { label, to } = describeSubject(dc, event);
   const isOnNode = event.Node && event.Node !== label;
   return (
     <li className={`journal-event ${isRelated ? 'is-related' : ''}`}>
@@ -85,7 +85,7 @@ function Outcome({ event }: { event: JournalEvent }) {
 }
 
 /** Returns the label of the object that an event is about, and the path of its page. */
-export function subjectOf(
+export function describeSubject(
   dc: string,
   { Kind, Name, Node, Service, Detail }: JournalEvent,
 ): { label: string; to?: string } {

@@ -5,7 +5,7 @@ import { formatDate } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
 import { CauseRow } from './CauseRow';
-import { byCause, newestFirst, newestOf } from './causes';
+import { byCause, findNewest, newestFirst } from './causes';
 import { type JournalEvent, type JournalPage, journalPath, type Selection } from './journal';
 import { useText } from './messages';
 
@@ -45,7 +45,7 @@ function Pages({ dc, of, title, limit = 50, aside }: Props) {
   if (live.data?.Next && causes.length < limit && live.data.Events.length === eventCount && eventCount < eventsMax)
     setEventCount(Math.min(eventsMax, 4 * eventCount));
   const rows = causes.slice(0, limit).sort((a, b) => newestFirst(a.lead, b.lead));
-  const unlisted = causes[limit] && newestOf(causes[limit]);
+  const unlisted = causes[limit] && findNewest(causes[limit]);
   const next = unlisted ? `${unlisted.Index}.${unlisted.Part + 1}` : live.data?.Next;
   return (
     <Card title={title ?? t.events} aside={live.data && aside?.(live.data)}>

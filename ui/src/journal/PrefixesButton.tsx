@@ -35,7 +35,7 @@ async function readForm(dc: string) {
   };
 }
 
-const linesOf = (text = '') =>
+const splitLines = (text = '') =>
   text
     .split('\n')
     .map((line) => line.trim())
@@ -46,7 +46,10 @@ function PrefixesDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
   const stored = useResponse(useCallback(() => readForm(dc), [dc]));
   const [draft, setDraft] = useState(stored.data);
   function save() {
-    const json = { Keep: [...(draft?.keepsAll ? [''] : []), ...linesOf(draft?.keep)], Except: linesOf(draft?.except) };
+    const json = {
+      Keep: [...(draft?.keepsAll ? [''] : []), ...splitLines(draft?.keep)],
+      Except: splitLines(draft?.except),
+    };
     return request('PUT', target, { query: { dc }, json }).then(refresh);
   }
   return (

@@ -3,7 +3,7 @@ import { byCause } from './causes';
 import type { JournalEvent } from './journal';
 
 /** Each line, oldest first, is "second node kind action service status". Events of one second share a Raft index. */
-function rowsOf(...lines: string[]) {
+function buildRows(...lines: string[]) {
   const events = lines.map((line, Part) => {
     const [second, Node, Kind, Action, Service, Status] = line.split(' ');
     const Time = new Date(Number(second) * 1000).toISOString();
@@ -16,7 +16,7 @@ function rowsOf(...lines: string[]) {
 
 test('a stopped node is one row, and does not take the events of another node', () => {
   expect(
-    rowsOf(
+    buildRows(
       '1 a check updated web critical',
       '2 b check updated web critical',
       '3 a service deleted web',
@@ -28,7 +28,7 @@ test('a stopped node is one row, and does not take the events of another node', 
 
 test('a restart is two rows, and a check that fails afterwards is not hidden', () => {
   expect(
-    rowsOf(
+    buildRows(
       '1 a member left',
       '3 a member joined',
       '4 a service created web',
@@ -39,12 +39,12 @@ test('a restart is two rows, and a check that fails afterwards is not hidden', (
 });
 
 test('a check that failed long before its node has a row of its own', () => {
-  expect(rowsOf('1 a check updated web critical', '60 a member failed')).toHaveLength(2);
+  expect(buildRows('1 a check updated web critical', '60 a member failed')).toHaveLength(2);
 });
 
 test('a sidecar fails with its service, and another service does not', () => {
   expect(
-    rowsOf(
+    buildRows(
       '1 a check updated web critical',
       '2 a check updated web-sidecar-proxy critical',
       '3 a check updated db critical',

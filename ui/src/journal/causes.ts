@@ -21,7 +21,7 @@ const leadingKinds = ['member', 'node', 'service', 'check'];
  * 3. Checks of a service and its sidecar that change together on one node belong together.
  */
 export function byCause(events: JournalEvent[]): Cause[] {
-  const writes = writesOf(events).map(causeOf);
+  const writes = groupByWrite(events).map(buildCause);
   const members = writes.filter(({ lead }) => lead.Kind === 'member');
   const causes = [...members];
   for (const write of writes.filter(({ lead }) => lead.Kind !== 'member').reverse()) {
@@ -34,29 +34,29 @@ export function byCause(events: JournalEvent[]): Cause[] {
     else causes.push(write);
   }
   for (const cause of causes) cause.events.sort(newestFirst);
-  return causes.sort((a, b) => newestFirst(newestOf(a), newestOf(b)));
+  return causes.sort((a, b) => newestFirst(findNewest(a), findNewest(b)));
 }
 
-export const newestOf = ({ lead, events }: Cause) => events[0] ?? lead;
+export const findNewest = ({ lead, events }: Cause) => events[0] ?? lead;
 
 export const isMaintenance = ({ Name }: JournalEvent) => /^_(node|service)_maintenance/.test(Name);
 
 /** The name of the service, also if the event is about its sidecar. */
-export const serviceOf = ({ Service }: JournalEvent) => Service?.replace(/-sidecar-proxy$/, '');
+export const parseServiceName = ({ Service }: JournalEvent) => Service?.replace(/-sidecar-proxy$/, '');
 
 export const newestFirst = (a: JournalEvent, b: JournalEvent) => b.Index - a.Index || b.Part - a.Part;
 
 const secondsBetween = (a: JournalEvent, b: JournalEvent) => Math.abs(Date.parse(a.Time) - Date.parse(b.Time)) / 1000;
 
-function writesOf(events: JournalEvent[]) {
+function groupByWrite(events: JournalEvent[]) {
   const writes = new Map(events.map(({ Index }): [number, JournalEvent[]] => [Index, []]));
   for (const event of events) writes.get(event.Index)?.push(event);
   return [...writes.values()];
 }
 
-function causeOf(events: JournalEvent[]): Cause {
-  const rankOf = ({ Kind }: JournalEvent) => [...leadingKinds, Kind].indexOf(Kind);
-  return { lead: events.reduce((lead, it) => (rankOf(it) <= rankOf(lead) ? it : lead)), events };
+function buildCause(events: JournalEvent[]): Cause {
+  const computeRank = ({ Kind }: JournalEvent) => [...leadingKinds, Kind].indexOf(Kind);
+  return { lead: events.reduce((lead, it) => (computeRank(it) <= computeRank(lead) ? it : lead)), events };
 }
 
 const nearest = ({ lead }: Cause, causes: Cause[]) =>
@@ -80,5 +80,5 @@ const isSameOutage = (event: JournalEvent, lead: JournalEvent) =>
   event.Node === lead.Node &&
   event.Name !== lead.Name &&
   event.Status === lead.Status &&
-  serviceOf(event) === serviceOf(lead) &&
+  parseServiceName(event) === parseServiceName(lead) &&
   secondsBetween(event, lead) <= promptSeconds;

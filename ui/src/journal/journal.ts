@@ -82,10 +82,10 @@ export async function readVersions(dc: string, event: JournalEvent) {
   const [found] = parseWithFlags(await (await request('GET', journalPath, { query })).text()).Events;
   if (found?.Index !== event.Index || !found.HasValues) return null;
 
-  function contentOf(version?: { Value: string | null; Flags: string }): Content | null {
+  function toContent(version?: { Value: string | null; Flags: string }): Content | null {
     if (!version) return null;
     const value = version.Value ?? '';
     return isOfEntry(event) ? contentOfEntry(decodeText(value) || '{}') : { value, flags: version.Flags };
   }
-  return { before: contentOf(found.Before), after: contentOf(found.After) };
+  return { before: toContent(found.Before), after: toContent(found.After) };
 }

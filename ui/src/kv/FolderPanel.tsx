@@ -34,7 +34,7 @@ export function FolderPanel({ dc, keys, folder }: { dc: string; keys: string[]; 
     <Card title={t.keyCount(inside.length)} aside={inside.length > 0 && <Actions dc={dc} names={[folder]} />}>
       {rows.length > 0 ? (
         <div className="kv-contents">
-          <Table label={t.contents} rows={rows} columns={columns} keyOf={(row) => row.name} />
+          <Table label={t.contents} rows={rows} columns={columns} getKey={(row) => row.name} />
         </div>
       ) : (
         <Empty icon={FolderOpen} title={t.empty}>

@@ -13,7 +13,7 @@ import { UndoBar } from './actions/UndoBar';
 import { LiveChanges } from './changes/LiveChanges';
 import { FolderPanel } from './FolderPanel';
 import { useText } from './messages';
-import { apiPathOf, asFolder, fitsInPath, lastPartOf, parentOf, shownFoldersIn } from './store/names';
+import { asFolder, buildApiPath, extractLastPart, findParent, fitsInPath, shownFoldersIn } from './store/names';
 import { TreePanel } from './tree/TreePanel';
 import { useKeys } from './useKeys';
 
@@ -24,16 +24,16 @@ const NewKeyPanel = lazy(() => import('./editor/NewKeyPanel'));
 /** The tree beside a folder (`a/`), a key (`a/b/edit`) or the form for a new key (`a/create`). */
 export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
   const t = useText();
-  const { view, name } = placeOf(useSearchParam('path')[0] || rest);
+  const { view, name } = parsePlace(useSearchParam('path')[0] || rest);
   const { live, keys } = useKeys(dc);
   // Changing the token clears the key list, and the new token may be denied access to it. An open editor must stay
   // mounted to keep its unsaved text.
   const [wasListed, setListed] = useState(false);
   if (!wasListed && live.data !== undefined) setListed(true);
   const keepsEditor = wasListed && view !== 'folder';
-  const folder = view === 'key' ? parentOf(name) : name;
-  const crumbs = ['', ...shownFoldersIn(parentOf(name))].map((it) => ({
-    label: it ? lastPartOf(it).slice(0, -1) || '/' : t.title,
+  const folder = view === 'key' ? findParent(name) : name;
+  const crumbs = ['', ...shownFoldersIn(findParent(name))].map((it) => ({
+    label: it ? extractLastPart(it).slice(0, -1) || '/' : t.title,
     to: paths.key(dc, it),
   }));
   const actions = (
@@ -48,11 +48,11 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
       </button>
     </>
   );
-  const http = withQuery(apiPathOf(name), { dc, keys: view !== 'key', raw: view === 'key' });
+  const http = withQuery(buildApiPath(name), { dc, keys: view !== 'key', raw: view === 'key' });
 
   return (
     <Page
-      title={lastPartOf(name) || t.title}
+      title={extractLastPart(name) || t.title}
       crumbs={name ? crumbs : [{ label: dc, to: paths.section(dc, 'overview') }]}
       actions={actions}
       question={fitsInPath(name) ? { http } : undefined}
@@ -86,8 +86,8 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
   );
 }
 
-function placeOf(rest: string) {
-  if (rest.endsWith('/edit')) return { view: 'key', name: parentOf(rest).slice(0, -1) } as const;
-  if (lastPartOf(rest) === 'create') return { view: 'new', name: parentOf(rest) } as const;
+function parsePlace(rest: string) {
+  if (rest.endsWith('/edit')) return { view: 'key', name: findParent(rest).slice(0, -1) } as const;
+  if (extractLastPart(rest) === 'create') return { view: 'new', name: findParent(rest) } as const;
   return { view: 'folder', name: asFolder(rest) } as const;
 }

@@ -1,4 +1,4 @@
-import { failureOf, Interruption, messageOf } from '../api/ApiError';
+import { classifyFailure, formatError, Interruption } from '../api/ApiError';
 import { useText } from './messages';
 
 /** Why an action failed, and what to do about it. */
@@ -10,11 +10,11 @@ export function ActionError({ error }: { error: unknown }) {
         {error.message}
       </p>
     );
-  const failure = failureOf(error);
+  const failure = classifyFailure(error);
   return (
     <div className="notice critical" role="alert">
       <strong>{t[failure]}</strong> {t[`${failure}Advice`]}
-      <p className="mono">{messageOf(error)}</p>
+      <p className="mono">{formatError(error)}</p>
     </div>
   );
 }

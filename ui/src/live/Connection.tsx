@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { failureOf } from '../api/ApiError';
+import { classifyFailure } from '../api/ApiError';
 import { formatTime } from '../i18n/format';
 import { useStore } from '../state/store';
 import { useText } from './messages';
@@ -13,7 +13,7 @@ function useConnection(dc: string) {
   const leader = useLeader(dc);
   const hasOldResponses = useStore(isOutdated);
   if (leader.error) {
-    const failure = failureOf(leader.error);
+    const failure = classifyFailure(leader.error);
     return failure === 'other' || failure === 'denied' ? 'outdated' : failure;
   }
   if (leader.data === undefined) return 'connecting';

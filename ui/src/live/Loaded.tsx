@@ -1,6 +1,6 @@
 import { CloudOff, KeyRound, SearchX } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { failureOf, messageOf } from '../api/ApiError';
+import { classifyFailure, formatError } from '../api/ApiError';
 import { Empty } from '../design/Empty';
 import { openTokenDialog } from '../signin/session';
 import type { Live } from './follow';
@@ -51,11 +51,11 @@ export function NothingVisible() {
 
 export function Failed({ error }: { error: unknown }) {
   const t = useText();
-  const failure = failureOf(error);
+  const failure = classifyFailure(error);
   return (
     <Empty icon={failure === 'denied' ? KeyRound : CloudOff} title={t[failure]}>
       <p>{t[`${failure}Advice`]}</p>
-      <pre>{messageOf(error)}</pre>
+      <pre>{formatError(error)}</pre>
       {failure === 'denied' ? (
         <button type="button" className="button primary" onClick={openTokenDialog}>
           {t.enterToken}

@@ -1,4 +1,4 @@
-import { failureOf, ProxyError } from '../api/ApiError';
+import { classifyFailure, ProxyError } from '../api/ApiError';
 import { request } from '../api/client';
 import type { Store } from '../state/store';
 import { nextIndex, pauseAfterFailures, pauseAfterResponse } from './pacing';
@@ -42,7 +42,7 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
       if (stop.aborted) return;
       // A proxy may time out a blocking query. The retry does not block, so it shows whether there is a real error.
       const isWaitEnded = index > 0 && error instanceof ProxyError && error.status === 504;
-      if (!isWaitEnded) state.set({ data: failureOf(error) === 'denied' ? undefined : state.get().data, error });
+      if (!isWaitEnded) state.set({ data: classifyFailure(error) === 'denied' ? undefined : state.get().data, error });
       previous = undefined;
       index = 0;
       await pause(pauseAfterFailures(++failures));

@@ -29,7 +29,7 @@ export function Chart({ title, times, lines, format }: Props) {
     const element = parent.current;
     if (!element) return;
     const plot = new uPlot(
-      optionsOf(element, t.time, Object.keys(lines), format),
+      buildOptions(element, t.time, Object.keys(lines), format),
       [times, ...Object.values(lines)],
       element,
     );
@@ -47,7 +47,12 @@ export function Chart({ title, times, lines, format }: Props) {
   );
 }
 
-function optionsOf(element: HTMLElement, timeLabel: string, labels: string[], format: Props['format']): uPlot.Options {
+function buildOptions(
+  element: HTMLElement,
+  timeLabel: string,
+  labels: string[],
+  format: Props['format'],
+): uPlot.Options {
   const { color, borderTopColor } = getComputedStyle(element);
   const axis = { stroke: color, grid: { stroke: borderTopColor, width: 1 }, ticks: { show: false } };
   const formatSeconds = (seconds: number) => formatTime(seconds * 1000);
@@ -57,7 +62,12 @@ function optionsOf(element: HTMLElement, timeLabel: string, labels: string[], fo
     padding: [12, 28, 0, 0],
     cursor: { y: false, drag: { x: false }, sync: { key: 'load' } },
     scales: {
-      x: { range: (plot) => [Math.min(plot.data[0][0] ?? 0, (lastOf(plot, 0) ?? 0) - 60), lastOf(plot, 0) ?? 0] },
+      x: {
+        range: (plot) => [
+          Math.min(plot.data[0][0] ?? 0, (getLastValue(plot, 0) ?? 0) - 60),
+          getLastValue(plot, 0) ?? 0,
+        ],
+      },
       y: { range: (_plot, _min, max) => [0, max * 1.1 || 1] },
     },
     axes: [
@@ -65,10 +75,10 @@ function optionsOf(element: HTMLElement, timeLabel: string, labels: string[], fo
       { ...axis, size: 80, values: (_, ticks) => ticks.map(format) },
     ],
     series: [
-      { label: timeLabel, value: legendOf(formatSeconds) },
+      { label: timeLabel, value: buildLegendFormatter(formatSeconds) },
       ...labels.map((label, at) => ({
         label,
-        value: legendOf(format),
+        value: buildLegendFormatter(format),
         stroke: colours[at],
         fill: `${colours[at]}18`,
         width: 2,
@@ -78,12 +88,12 @@ function optionsOf(element: HTMLElement, timeLabel: string, labels: string[], fo
   };
 }
 
-const lastOf = (plot: uPlot, series: number) => plot.data[series]?.at(-1);
+const getLastValue = (plot: uPlot, series: number) => plot.data[series]?.at(-1);
 
 /** The legend has the value under the pointer, or else the latest. */
-const legendOf =
+const buildLegendFormatter =
   (format: Props['format']): uPlot.Series.Value =>
   (plot, pointed, series, index) => {
-    const value = index === null ? lastOf(plot, series) : pointed;
+    const value = index === null ? getLastValue(plot, series) : pointed;
     return typeof value === 'number' ? format(value) : '–';
   };

@@ -10,7 +10,7 @@ import { type LogLine, useLog } from './useLog';
 const levels = ['error', 'warn', 'info', 'debug', 'trace'];
 const tones: Record<string, string> = { ERROR: 'critical', WARN: 'warning' };
 
-const toneOf = (line: string) => tones[/\[([A-Z]+)\]/.exec(line)?.[1] ?? ''];
+const chooseTone = (line: string) => tones[/\[([A-Z]+)\]/.exec(line)?.[1] ?? ''];
 
 export function LiveLog() {
   const t = useText();
@@ -33,11 +33,11 @@ export function LiveLog() {
         </button>
       </div>
       {live.error !== undefined && <ActionError error={live.error} />}
-      <Card title={t.logOf(settings.NodeName)}>
+      <Card title={t.formatLogTitle(settings.NodeName)}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it. */}
         <div className="load-log padded mono" tabIndex={0}>
           {lines.map(({ id, text }) => (
-            <p key={id} className={toneOf(text)}>
+            <p key={id} className={chooseTone(text)}>
               {text}
             </p>
           ))}

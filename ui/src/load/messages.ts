@@ -21,7 +21,7 @@ export const useText = defineMessages(
     search: 'Search the log',
     pause: 'Pause',
     resume: 'Resume',
-    logOf: (node: string) => `Log of ${node}, newest line first`,
+    formatLogTitle: (node: string) => `Log of ${node}, newest line first`,
     waiting: 'No log lines yet. New lines appear while this page is visible.',
   },
   {
@@ -44,7 +44,7 @@ export const useText = defineMessages(
     search: '搜索日志',
     pause: '暂停',
     resume: '继续',
-    logOf: (node) => `${node} 的日志（最新在前）`,
+    formatLogTitle: (node) => `${node} 的日志（最新在前）`,
     waiting: '暂无日志。此页面可见时会显示新日志。',
   },
 );

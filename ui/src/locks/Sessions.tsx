@@ -55,7 +55,7 @@ export function Sessions({ dc, node, search = '' }: { dc: string; node?: Catalog
       )}
       <Loaded live={live}>
         {() => (
-          <Items items={shown} keyOf={({ ID }) => ID} first={30} empty={search ? t.noMatch : t.noSessions}>
+          <Items items={shown} getKey={({ ID }) => ID} first={30} empty={search ? t.noMatch : t.noSessions}>
             {(session) => (
               <div className="row">
                 <SessionSummary dc={dc} session={session} />

@@ -7,13 +7,13 @@ export const formatRate = (rate: number) => `${formatNumber(rate < 100 ? rate : 
 
 export const formatShare = (share: number) => (share > 0 && share < 0.01 ? '<1%' : `${Math.round(share * 100)}%`);
 
-export const rateOf = ({ Traffic }: MeshEdge) => Traffic?.Rate ?? 0;
+export const getRate = ({ Traffic }: MeshEdge) => Traffic?.Rate ?? 0;
 
 /**
  * The shares of denied and failed calls, from 0 to 1. The source sees a denied TCP connection as a failure, but it
  * counts here only as denied.
  */
-export function errorsOf({ Traffic, Action }: MeshEdge) {
+export function computeErrorShares({ Traffic, Action }: MeshEdge) {
   if (!Traffic?.Rate) return { denied: 0, failed: 0 };
   const denied = Traffic.DeniedRate / Traffic.Rate;
   return { denied, failed: Action === 'deny' && denied ? 0 : Traffic.FailedRate / Traffic.Rate };

@@ -61,7 +61,7 @@ function NetworksDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
             <Card title={t.definitions}>
               <Items
                 items={Checks ?? []}
-                keyOf={(it) => JSON.stringify([it.Node, it.CheckID])}
+                getKey={(it) => JSON.stringify([it.Node, it.CheckID])}
                 first={5}
                 empty={t.noDefinitions}
               >

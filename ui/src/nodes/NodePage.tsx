@@ -1,7 +1,7 @@
 import { SearchX } from 'lucide-react';
 import { path, withQuery } from '../api/url';
 import { dnsName, dnsQuery } from '../catalog/dns';
-import { hasLiveAgent, instancesOf, nodeChecksOf } from '../catalog/instances';
+import { hasLiveAgent, listInstances, listNodeChecks } from '../catalog/instances';
 import { useNode } from '../catalog/queries';
 import { rowsMax, type Summary, searchLengthMax, summaryPath } from '../catalog/summary';
 import type { NodeDump } from '../catalog/types';
@@ -11,7 +11,7 @@ import { Empty } from '../design/Empty';
 import { Page } from '../design/Page';
 import { Properties } from '../design/Properties';
 import { Checks } from '../health/Checks';
-import { stateOf, stateOfCheck } from '../health/health';
+import { computeState, stateOfCheck } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { Events } from '../journal/Events';
 import { Loaded } from '../live/Loaded';
@@ -24,7 +24,7 @@ import { paths } from '../routing/paths';
 import { HowToRegister } from '../services/HowToRegister';
 import { InstanceList } from '../services/InstanceList';
 import { useText } from './messages';
-import { roleOf, versionOf } from './role';
+import { determineRole, getVersion } from './role';
 
 interface TabProps {
   dc: string;
@@ -54,7 +54,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
       crumbs={[{ label: t.nodes, to: paths.section(dc, 'nodes') }]}
       badges={node && <Badges node={node} />}
       summary={
-        node && [t[roleOf(node)], node.Address, version && `${t.version} ${version}`].filter(Boolean).join(' · ')
+        node && [t[determineRole(node)], node.Address, version && `${t.version} ${version}`].filter(Boolean).join(' · ')
       }
       actions={node && <Actions dc={dc} node={node} />}
       question={{ http: withQuery(open.api + path`${name}`, { dc }), dns: dnsQuery(dc, 'node', name) }}
@@ -96,12 +96,12 @@ function useVersion(dc: string, name: string) {
   const query = { dc, nodes: rowsMax, search: name.slice(0, searchLengthMax) };
   const rows = useLive<Summary>(summaryPath, query, versionPollSeconds).data?.Nodes;
   const row = rows?.find(({ Name }) => Name === name);
-  return row && versionOf(row);
+  return row && getVersion(row);
 }
 
 /** A running agent would register its node again at once, so only nodes without a live agent can be removed. */
 function Actions({ dc, node }: TabProps) {
-  const props = { subject: { dc, node, checks: nodeChecksOf(node) }, instances: node.Services?.length ?? 0 };
+  const props = { subject: { dc, node, checks: listNodeChecks(node) }, instances: node.Services?.length ?? 0 };
   return (
     <>
       <Maintenance {...props} />
@@ -118,8 +118,8 @@ function Badges({ node }: { node: NodeDump }) {
   );
   return (
     <>
-      <StateBadge state={stateOf(nodeChecksOf(node))} />
-      {failing.length > 0 && <StateBadge state={stateOf(failing)} label={t.failingChecks(failing.length)} />}
+      <StateBadge state={computeState(listNodeChecks(node))} />
+      {failing.length > 0 && <StateBadge state={computeState(failing)} label={t.failingChecks(failing.length)} />}
     </>
   );
 }
@@ -131,7 +131,7 @@ function NodeChecks({ dc, node }: TabProps) {
 function NodeInstances({ dc, node }: TabProps) {
   const t = useText();
   if (!node.Services?.length) return <HowToRegister title={t.noInstances} name="web" />;
-  return <InstanceList dc={dc} instances={instancesOf(node)} beside="service" />;
+  return <InstanceList dc={dc} instances={listInstances(node)} beside="service" />;
 }
 
 function NodeHistory({ dc, node }: TabProps) {

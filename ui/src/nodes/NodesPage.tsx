@@ -2,14 +2,14 @@ import { Server } from 'lucide-react';
 import { useMemo } from 'react';
 import { path } from '../api/url';
 import { LoadedCatalog } from '../catalog/LoadedCatalog';
-import { distinct, pairsOf } from '../catalog/search';
-import { countsOf, type NodeRow, rowsMax, useSummary } from '../catalog/summary';
+import { distinct, formatMetaPairs } from '../catalog/search';
+import { type NodeRow, rowsMax, toCounts, useSummary } from '../catalog/summary';
 import { Empty } from '../design/Empty';
 import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { Page } from '../design/Page';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { stateOf, totalOf } from '../health/health';
+import { computeState, sumCounts } from '../health/health';
 import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatAddress } from '../i18n/format';
@@ -20,15 +20,15 @@ import { paths } from '../routing/paths';
 import { LeaderBadge } from '../servers/ServerTable';
 import { ExternalChecksButton } from './ExternalChecksButton';
 import { useText } from './messages';
-import { roleFrom, roles, versionOf } from './role';
+import { getVersion, roleFrom, roles } from './role';
 
-type Row = ReturnType<typeof rowOf>;
+type Row = ReturnType<typeof buildRow>;
 
 export function NodesPage({ dc }: { dc: string }) {
   const t = useText();
   const [search] = useSearchParam('filter');
   const catalog = useSummary(dc, { nodes: rowsMax }, search);
-  const count = catalog.data ? totalOf(countsOf(catalog.data.NodeCounts)) : 0;
+  const count = catalog.data ? sumCounts(toCounts(catalog.data.NodeCounts)) : 0;
   return (
     <Page
       title={t.nodes}
@@ -58,7 +58,7 @@ function NodeList({ dc, nodes }: { dc: string; nodes: NodeRow[] }) {
   const [state, setState] = useSearchParam('status');
   const [role, setRole] = useSearchParam('role');
   const [version, setVersion] = useSearchParam('version');
-  const rows = useMemo(() => nodes.map(rowOf).sort((a, b) => compareNames(a.name, b.name)), [nodes]);
+  const rows = useMemo(() => nodes.map(buildRow).sort((a, b) => compareNames(a.name, b.name)), [nodes]);
   const shown = rows.filter(
     (row) => (!state || row.state === state) && (!role || row.role === role) && (!version || row.version === version),
   );
@@ -86,22 +86,22 @@ function NodeList({ dc, nodes }: { dc: string; nodes: NodeRow[] }) {
         {shown.length === 0 ? (
           <NoMatch />
         ) : (
-          <Table label={t.nodes} rows={shown} columns={columns} keyOf={({ name }) => name} sortedBy="state" />
+          <Table label={t.nodes} rows={shown} columns={columns} getKey={({ name }) => name} sortedBy="state" />
         )}
       </div>
     </>
   );
 }
 
-function rowOf(node: NodeRow) {
+function buildRow(node: NodeRow) {
   return {
     node,
     name: node.Name,
-    state: stateOf(node.Cause ? [node.Cause] : []),
+    state: computeState(node.Cause ? [node.Cause] : []),
     role: roleFrom(node.ServerPort > 0, node.HasAgent),
-    version: versionOf(node),
-    meta: pairsOf(node.Meta),
-    counts: countsOf(node.Instances),
+    version: getVersion(node),
+    meta: formatMetaPairs(node.Meta),
+    counts: toCounts(node.Instances),
   };
 }
 
@@ -139,11 +139,11 @@ function useColumns(dc: string): Column<Row>[] {
       title: t.instances,
       only: 'desktop',
       width: 146,
-      compare: (a, b) => totalOf(a.counts) - totalOf(b.counts),
+      compare: (a, b) => sumCounts(a.counts) - sumCounts(b.counts),
       cell: ({ counts }) => (
         <>
           <StateBar counts={counts} />
-          {counts.passing}/{totalOf(counts)}
+          {counts.passing}/{sumCounts(counts)}
         </>
       ),
     },

@@ -7,11 +7,11 @@ export const roles = ['server', 'client', 'external'] as const;
 export const roleFrom = (isServer: boolean, isMember: boolean): (typeof roles)[number] =>
   isServer ? 'server' : isMember ? 'client' : 'external';
 
-export const roleOf = ({ Services, Checks }: NodeDump) =>
+export const determineRole = ({ Services, Checks }: NodeDump) =>
   roleFrom(
     (Services ?? []).some(({ ID }) => ID === serversService),
     hasAgent(Checks ?? []),
   );
 
 /** Older servers know only the version of Consul that an agent is, or is compatible with. */
-export const versionOf = ({ Version, Meta }: NodeRow) => Version || (Meta?.['consul-version'] ?? '');
+export const getVersion = ({ Version, Meta }: NodeRow) => Version || (Meta?.['consul-version'] ?? '');

@@ -4,21 +4,21 @@ import { settings } from '../api/settings';
 import type { Summary } from '../catalog/summary';
 import { Items } from '../design/Items';
 import { CheckSubject } from '../health/CheckSubject';
-import { reasonOf } from '../health/health';
+import { findReason } from '../health/health';
 import { stateIcons } from '../health/StateBadge';
 import { FailingSince } from '../journal/FailingSince';
 import { Moment } from '../journal/Moment';
 import { useLeader } from '../live/Connection';
 import { Link } from '../routing/Link';
 import { Dismiss } from './Dismiss';
-import { type Finding, pageOf } from './findings';
+import { buildFindingPath, type Finding } from './findings';
 import { useText } from './messages';
 import { useFindings } from './useFindings';
 
 /** Only the first findings show when their check began to fail, because each one needs a request. */
 const shownFirst = 5;
 
-const keyOf = ({ Kind, Service, Source, Node, Cause, Problem }: Finding) =>
+const buildKey = ({ Kind, Service, Source, Node, Cause, Problem }: Finding) =>
   JSON.stringify(Service || Node ? [Kind, Service, Source, Node, Cause?.ServiceName] : Problem);
 
 /** Lists the findings, worst first. A missing leader is more urgent, and `NoLeaderAlarm` shows it on every page. */
@@ -30,7 +30,7 @@ export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
   if (findings.length > 0)
     return (
       <section className="card damage" aria-label={t.attention}>
-        <Items items={findings} keyOf={keyOf} first={shownFirst} empty="">
+        <Items items={findings} getKey={buildKey} first={shownFirst} empty="">
           {(finding) => <Line dc={dc} finding={finding} isDated={findings.indexOf(finding) < shownFirst} />}
         </Items>
       </section>
@@ -52,7 +52,7 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
   const { Severity, Cause, Detail, Since, Service, Source, Remedy, ID } = finding;
   const state = Severity === 'note' ? 'maintenance' : Severity;
   const Icon = finding.Kind === 'calls-unknown' ? CircleHelp : stateIcons[state];
-  const title = titleOf(finding, t);
+  const title = formatTitle(finding, t);
   // The other findings have a page or a button that leads to the repair.
   const hasRemedy = Remedy && !Cause && !Source && !ID;
   return (
@@ -61,11 +61,11 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
         <Icon />
         <div className="grow">
           <h2>
-            <Link to={pageOf(dc, finding)}>{title}</Link>
+            <Link to={buildFindingPath(dc, finding)}>{title}</Link>
           </h2>
           {Cause ? (
             <div className="row">
-              <span className="reason mono">{reasonOf(Cause)}</span>
+              <span className="reason mono">{findReason(Cause)}</span>
               {Service && <CheckSubject dc={dc} check={Cause} />}
               {isDated && <FailingSince dc={dc} check={Cause} />}
             </div>
@@ -93,7 +93,7 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
 }
 
 /** A kind without a translation has the agent's English text. */
-export function titleOf(finding: Finding, t: ReturnType<typeof useText>): string {
+export function formatTitle(finding: Finding, t: ReturnType<typeof useText>): string {
   const { Kind, Problem, Service, Source, Node, Healthy = 0, Total } = finding;
   const name = Source ? `${Source} → ${Service}` : Service || Node || '';
   const share = Total ? t.share(Healthy, Total) : '';

@@ -1,8 +1,8 @@
 import { StateBadge } from '../health/StateBadge';
 import { Link } from '../routing/Link';
-import { titleOf } from './Damage';
+import { formatTitle } from './Damage';
 import type { FailingCalls } from './failingCalls';
-import { pageOf } from './findings';
+import { buildFindingPath } from './findings';
 import { useText } from './messages';
 
 /** The instances may all pass their checks, so the badge does not call the service down or degraded. */
@@ -12,5 +12,5 @@ export function FailingCallsBadge({ calls }: { calls: FailingCalls }) {
 
 /** Names the finding, and leads to its diagnosis. */
 export function FailingCallsLink({ dc, calls: { finding } }: { dc: string; calls: FailingCalls }) {
-  return <Link to={pageOf(dc, finding)}>{titleOf(finding, useText())}</Link>;
+  return <Link to={buildFindingPath(dc, finding)}>{formatTitle(finding, useText())}</Link>;
 }

@@ -1,5 +1,5 @@
-import { countsOf, type Summary } from '../catalog/summary';
-import { compareStates, stateOfService, totalOf } from '../health/health';
+import { type Summary, toCounts } from '../catalog/summary';
+import { compareStates, stateOfService, sumCounts } from '../health/health';
 import { StateBar } from '../health/StateBar';
 import { formatNumber } from '../i18n/format';
 import { Link } from '../routing/Link';
@@ -16,7 +16,7 @@ export function ServiceTiles({ dc, summary }: { dc: string; summary: Summary }) 
   const failing = useFailingCalls(dc, summary);
   const tiles = summary.Services.filter(({ SidecarOf }) => !SidecarOf)
     .map(({ Name, Instances }) => {
-      const counts = countsOf(Instances);
+      const counts = toCounts(Instances);
       return { Name, counts, ...combine(stateOfService(counts), failing.get(Name)) };
     })
     .sort((a, b) => compareStates(a.state, b.state));
@@ -26,7 +26,7 @@ export function ServiceTiles({ dc, summary }: { dc: string; summary: Summary }) 
         <Link key={Name} className={`card ${state}`} to={paths.service(dc, Name)}>
           <span className="name">{Name}</span>
           <span className="muted small">
-            {formatNumber(counts.passing)}/{formatNumber(totalOf(counts))}
+            {formatNumber(counts.passing)}/{formatNumber(sumCounts(counts))}
           </span>
           {calls ? <FailingCallsBadge calls={calls} /> : <StateBar counts={counts} />}
         </Link>

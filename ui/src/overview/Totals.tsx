@@ -1,5 +1,5 @@
-import { countsOf, type StateCounts, type Summary } from '../catalog/summary';
-import { totalOf } from '../health/health';
+import { type StateCounts, type Summary, toCounts } from '../catalog/summary';
+import { sumCounts } from '../health/health';
 import { StateBar, StateLegend } from '../health/StateBar';
 import { formatNumber } from '../i18n/format';
 import { Link } from '../routing/Link';
@@ -28,11 +28,11 @@ function Total({
   of: StateCounts;
   isOfServices?: boolean;
 }) {
-  const counts = countsOf(of);
+  const counts = toCounts(of);
   return (
     <Link className="stack tight" to={to}>
       <span className="row">
-        <span className="figure">{formatNumber(totalOf(counts))}</span>
+        <span className="figure">{formatNumber(sumCounts(counts))}</span>
         <span className="muted">{title}</span>
       </span>
       <StateBar counts={counts} />

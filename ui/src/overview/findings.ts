@@ -61,7 +61,7 @@ export function merged(ofDatacenter: Finding[], status: ClusterStatus | null | u
 }
 
 /** The path of the page with details about a finding. */
-export function pageOf(dc: string, { Kind, Service, Source, Node }: Finding): string {
+export function buildFindingPath(dc: string, { Kind, Service, Source, Node }: Finding): string {
   if (Source && Service) return meshPath(dc, 'explain', { source: Source, destination: Service });
   if (Kind === 'proxy-rejects' && Service && !Node) return paths.service(dc, Service);
   if (/^(proxy|gateway)-/.test(Kind)) return meshPath(dc, 'proxies', { search: Service });

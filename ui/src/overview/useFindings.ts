@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { messageOf } from '../api/ApiError';
+import { formatError } from '../api/ApiError';
 import { settings } from '../api/settings';
-import { countsOf, type Summary } from '../catalog/summary';
+import { type Summary, toCounts } from '../catalog/summary';
 import { useReachability } from '../datacenters/Reachability';
 import { useDatacenters } from '../datacenters/useDatacenters';
-import { totalOf } from '../health/health';
+import { sumCounts } from '../health/health';
 import { useLeader } from '../live/Connection';
 import { useLive } from '../live/useLive';
 import { findFailingCalls } from './failingCalls';
@@ -16,7 +16,7 @@ const statusPollSeconds = 15;
 
 /** Only the leader has the reports of agents and proxies. A large catalog, or one of unknown size, is polled rarely. */
 function useReportedFindings(dc: string, summary: Summary | undefined, isLeaderless: boolean) {
-  const seconds = summary && totalOf(countsOf(summary.InstanceCounts)) <= 1000 ? 2 : 10;
+  const seconds = summary && sumCounts(toCounts(summary.InstanceCounts)) <= 1000 ? 2 : 10;
   return useLive<Finding[]>('/v1/praetor/findings', { dc, stale: isLeaderless }, seconds);
 }
 
@@ -39,7 +39,7 @@ export function useFindings(dc: string, summary: Summary, isLeaderless: boolean)
     .filter(([, state]) => state === 'unreachable' || state === 'noLeader')
     .map(([name]): Finding => ({ Severity: 'critical', Kind: 'datacenter-down', Problem: t.datacenterDown(name) }));
   const ofError: Finding[] = live.error
-    ? [{ Severity: 'warning', Kind: 'not-examined', Problem: t.notExamined, Detail: messageOf(live.error) }]
+    ? [{ Severity: 'warning', Kind: 'not-examined', Problem: t.notExamined, Detail: formatError(live.error) }]
     : [];
   return merged([...ofError, ...(live.data ?? []), ...ofOthers], status);
 }

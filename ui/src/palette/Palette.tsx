@@ -17,9 +17,9 @@ export function Palette({ dc, onClose }: { dc: string; onClose: () => void }) {
   const found = useMemo(() => rank(destinations, text, shownMax), [destinations, text]);
   const selected = found[position];
 
-  function open({ pathOf, name }: Destination) {
+  function open({ buildPath, name }: Destination) {
     onClose();
-    navigate(pathOf(dc, name));
+    navigate(buildPath(dc, name));
   }
 
   function onKeyDown(event: KeyboardEvent) {

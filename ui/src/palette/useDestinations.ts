@@ -12,7 +12,7 @@ export interface Destination {
   address?: string;
   kind: 'page' | 'service' | 'node' | 'key' | 'datacenter';
   icon: LucideIcon;
-  pathOf: (dc: string, name: string) => string;
+  buildPath: (dc: string, name: string) => string;
 }
 
 /** The names are read each time the palette opens, which is rarely open for longer than this. */
@@ -28,19 +28,19 @@ export function useDestinations(dc: string) {
   const destinations = useMemo(
     () => [
       ...sections.flatMap(({ id, icon }) =>
-        named([t[id]], { kind: 'page', icon, pathOf: (dc) => paths.section(dc, id) }),
+        named([t[id]], { kind: 'page', icon, buildPath: (dc) => paths.section(dc, id) }),
       ),
-      ...named([snapshots], { kind: 'page', icon: Archive, pathOf: (dc) => paths.section(dc, 'servers') }),
-      ...named(Object.keys(services.data ?? {}), { kind: 'service', icon: Boxes, pathOf: paths.service }),
+      ...named([snapshots], { kind: 'page', icon: Archive, buildPath: (dc) => paths.section(dc, 'servers') }),
+      ...named(Object.keys(services.data ?? {}), { kind: 'service', icon: Boxes, buildPath: paths.service }),
       ...(nodes.data ?? []).flatMap(({ Node, Address }) =>
-        named([Node], { address: Address, kind: 'node', icon: Server, pathOf: paths.node }),
+        named([Node], { address: Address, kind: 'node', icon: Server, buildPath: paths.node }),
       ),
       ...named(datacenters.data, {
         kind: 'datacenter',
         icon: Globe,
-        pathOf: (_, name) => paths.section(name, 'overview'),
+        buildPath: (_, name) => paths.section(name, 'overview'),
       }),
-      ...named(keys.data, { kind: 'key', icon: FileText, pathOf: paths.key }),
+      ...named(keys.data, { kind: 'key', icon: FileText, buildPath: paths.key }),
     ],
     [t, snapshots, services.data, nodes.data, keys.data, datacenters.data],
   );

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { settings } from '../api/settings';
 import { path } from '../api/url';
-import { addressOf } from '../catalog/instances';
+import { formatInstanceAddress } from '../catalog/instances';
 import type { Instance } from '../catalog/types';
 import { Dialog } from '../design/Dialog';
 import { Items } from '../design/Items';
@@ -26,7 +26,7 @@ export function QueriesPage({ dc }: { dc: string }) {
       <div className="card">
         <Loaded live={useLive<PreparedQuery[]>('/v1/query', { dc })}>
           {(queries) => (
-            <Items items={queries} keyOf={({ ID }) => ID} first={30} empty={t.none}>
+            <Items items={queries} getKey={({ ID }) => ID} first={30} empty={t.none}>
               {(query) => (
                 <div className="stack tight">
                   <div className="row">
@@ -67,7 +67,10 @@ function Result({ dc, query, onClose }: { dc: string; query: PreparedQuery; onCl
       <Loaded live={live}>
         {({ Datacenter, Nodes }) => (
           <Properties
-            properties={{ [t.servedBy]: Datacenter, [t.instances]: Nodes?.map(addressOf).sort().join(', ') }}
+            properties={{
+              [t.servedBy]: Datacenter,
+              [t.instances]: Nodes?.map(formatInstanceAddress).sort().join(', '),
+            }}
           />
         )}
       </Loaded>

@@ -51,7 +51,7 @@ function ReaderList({ kind, name }: Props) {
           </p>
           <Items
             items={reply.Readers}
-            keyOf={(it) => `${it.Node} ${it.Via} ${it.Address} ${it.Recursive} ${it.Name} ${it.Program}`}
+            getKey={(it) => `${it.Node} ${it.Via} ${it.Address} ${it.Recursive} ${it.Name} ${it.Program}`}
             first={10}
             empty={t.empty}
           >

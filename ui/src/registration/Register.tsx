@@ -40,7 +40,7 @@ function RegisterDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
     value: form[name],
     onChange: (value: string) => setForm({ ...form, [name]: value }),
   });
-  const service = serviceOf(form);
+  const service = toService(form);
   const Node = form.node.trim() || `external-${service.Address.replace(/\W/g, '-')}`;
   const nodes = useSummary(dc, { nodes: 50 }, form.node).data?.Nodes ?? [];
   const known = nodes.find(({ Name }) => Name === Node);
@@ -61,7 +61,7 @@ function RegisterDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
   return (
     <ConfirmChange
       subject={subject}
-      command={commandOf(service)}
+      command={buildCommand(service)}
       title={t.register}
       action={t.register}
       onConfirm={apply}
@@ -88,7 +88,7 @@ function RegisterDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
   );
 }
 
-const serviceOf = ({ name, address, port, tags }: typeof blank): Service => ({
+const toService = ({ name, address, port, tags }: typeof blank): Service => ({
   ID: [name.trim(), address.trim(), port].filter(Boolean).join('-'),
   Service: name.trim(),
   Address: address.trim(),
@@ -102,7 +102,7 @@ async function readNode(dc: string, name: string): Promise<NodeDump | null> {
   return response.ok ? response.json() : null;
 }
 
-const commandOf = ({ ID, Service, Address, Port, Tags }: Service) => [
+const buildCommand = ({ ID, Service, Address, Port, Tags }: Service) => [
   'services',
   'register',
   `-name=${Service}`,

@@ -1,4 +1,4 @@
-import { messageOf } from '../api/ApiError';
+import { formatError } from '../api/ApiError';
 import { request } from '../api/client';
 import { settings } from '../api/settings';
 import { path, type Query } from '../api/url';
@@ -21,7 +21,7 @@ export interface Subject {
 
 /** Whether the error means that the node's agent or the leader runs Consul, which has no agent commands. */
 export const isUnsupported = (error: unknown) =>
-  /does not support agent commands|rpc: can't find /.test(messageOf(error));
+  /does not support agent commands|rpc: can't find /.test(formatError(error));
 
 export async function setMaintenance(subject: Subject, isEnabled: boolean, Reason: string) {
   const { dc, node, service, checks } = subject;

@@ -1,5 +1,5 @@
 import type { ComponentProps, MouseEvent } from 'react';
-import { hrefOf, navigate } from './location';
+import { navigate, toHref } from './location';
 
 /** A link to a page of the web UI. Build `to` with `paths`. */
 export function Link({ to, ...rest }: { to: string } & Omit<ComponentProps<'a'>, 'href' | 'onClick'>) {
@@ -8,5 +8,5 @@ export function Link({ to, ...rest }: { to: string } & Omit<ComponentProps<'a'>,
     event.preventDefault();
     navigate(to);
   }
-  return <a {...rest} href={hrefOf(to)} onClick={open} />;
+  return <a {...rest} href={toHref(to)} onClick={open} />;
 }

@@ -12,12 +12,12 @@ const mayLeave = () => leaveQuestion === undefined || confirm(leaveQuestion);
 
 export const useLocation = () => useStore(current);
 
-export const hrefOf = (to: string) => settings.ContentPath + to;
+export const toHref = (to: string) => settings.ContentPath + to;
 
 /** Opens a page. `force` skips the confirmation prompt of `useLeaveGuard`. */
 export function navigate(to: string, { replace = false, force = false } = {}) {
   if (!force && !mayLeave()) return;
-  history[replace ? 'replaceState' : 'pushState'](null, '', hrefOf(to));
+  history[replace ? 'replaceState' : 'pushState'](null, '', toHref(to));
   current.set(read());
   if (!replace) scrollTo(0, 0);
 }
@@ -46,7 +46,7 @@ export function useLeaveGuard(question: string | undefined) {
 
 addEventListener('popstate', () => {
   if (mayLeave()) current.set(read());
-  else history.pushState(null, '', hrefOf(current.get().path + current.get().search));
+  else history.pushState(null, '', toHref(current.get().path + current.get().search));
 });
 
 addEventListener('beforeunload', (event) => {

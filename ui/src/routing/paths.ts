@@ -4,13 +4,13 @@ import { encodeName, fitsInPath, isFolder } from '../kv/store/names';
 /** The paths of the pages. They match those of Consul's web UI, so that bookmarks keep working. */
 export const paths = {
   section: (dc: string, section: string) => path`${dc}/${section}`,
-  service: (dc: string, name: string) => path`${dc}/services/` + segmentOf(name),
+  service: (dc: string, name: string) => path`${dc}/services/` + buildSegment(name),
   search: (dc: string, text: string) => path`${dc}/services?filter=${text}`,
   instance: (dc: string, name: string, node: string, id: string) =>
     [name, node, id].every(fitsInPath)
       ? path`${dc}/services/${name}/instances/${node}/${id}`
       : path`${dc}/services/-/instances/-/-?name=${name}&node=${node}&id=${id}`,
-  node: (dc: string, name: string, tab = '') => path`${dc}/nodes/` + segmentOf(name, tab && `/${tab}`),
+  node: (dc: string, name: string, tab = '') => path`${dc}/nodes/` + buildSegment(name, tab && `/${tab}`),
   /** A key, or a folder if it is empty or ends with a slash. */
   key: (dc: string, key: string) => kv(dc, isFolder(key) ? key : `${key}/edit`),
   kv,
@@ -27,5 +27,5 @@ function kv(dc: string, rest: string): string {
   return path`${dc}/kv/` + (fitsInPath(rest) ? '' : '?path=') + encodeName(rest);
 }
 
-const segmentOf = (name: string, rest = '') =>
+const buildSegment = (name: string, rest = '') =>
   fitsInPath(name) ? path`${name}` + rest : `-${rest}${path`?name=${name}`}`;

@@ -41,7 +41,7 @@ export function GossipPool({ dc }: { dc: string }) {
             />
             <Items
               items={doubtful}
-              keyOf={({ Name, hasFailed }) => `${hasFailed} ${Name}`}
+              getKey={({ Name, hasFailed }) => `${hasFailed} ${Name}`}
               first={6}
               empty={t.noSuspects}
             >

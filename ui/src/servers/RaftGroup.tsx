@@ -4,7 +4,7 @@ import { StateBadge } from '../health/StateBadge';
 import { useLeader } from '../live/Connection';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
-import { serversOf, useAutopilot } from './autopilot';
+import { listServers, useAutopilot } from './autopilot';
 import { useText } from './messages';
 import { ServerTable, Verdict } from './ServerTable';
 
@@ -19,7 +19,7 @@ function WithLeader({ dc }: { dc: string }) {
     <Card
       title={t.servers}
       aside={
-        live.data && live.data.FailureTolerance === 0 && serversOf(live.data).length > 1 ? (
+        live.data && live.data.FailureTolerance === 0 && listServers(live.data).length > 1 ? (
           <StateBadge state="critical" label={t.tolerates(0)} />
         ) : (
           live.data && (

@@ -4,7 +4,7 @@ import { StateBadge } from '../health/StateBadge';
 import { compareNames, formatNumber } from '../i18n/format';
 import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
-import { type Autopilot, leaderOf, type Server, serversOf } from './autopilot';
+import { type Autopilot, findLeader, listServers, type Server } from './autopilot';
 import { useText } from './messages';
 
 export function LeaderBadge() {
@@ -23,12 +23,12 @@ export function Verdict({ isHealthy }: { isHealthy: boolean }) {
 
 export function ServerTable({ dc, state }: { dc: string; state: Autopilot }) {
   const t = useText();
-  const leader = leaderOf(state);
-  const rows = serversOf(state).sort((a, b) => compareNames(a.Name, b.Name));
+  const leader = findLeader(state);
+  const rows = listServers(state).sort((a, b) => compareNames(a.Name, b.Name));
   // The servers are asked at slightly different times, so a follower can seem to be ahead.
-  const lagOf = (server: Server) => formatNumber(Math.max(0, (leader?.LastIndex ?? 0) - server.LastIndex));
+  const formatLag = (server: Server) => formatNumber(Math.max(0, (leader?.LastIndex ?? 0) - server.LastIndex));
   // Go writes up to nine decimals, and a negative duration for a server that has not been heard from.
-  const contactOf = ({ LastContact }: Server) =>
+  const formatLastContact = ({ LastContact }: Server) =>
     LastContact.startsWith('-') ? t.never : LastContact.replace(/\.\d+/, '');
   const columns: Column<Server>[] = [
     {
@@ -61,15 +61,15 @@ export function ServerTable({ dc, state }: { dc: string; state: Autopilot }) {
       title: t.lag,
       only: 'desktop',
       width: 110,
-      cell: (server) => (server === leader ? '–' : lagOf(server)),
+      cell: (server) => (server === leader ? '–' : formatLag(server)),
     },
     {
       id: 'contact',
       title: t.lastContact,
       only: 'wide',
       width: 110,
-      cell: (server) => (server === leader ? '–' : contactOf(server)),
+      cell: (server) => (server === leader ? '–' : formatLastContact(server)),
     },
   ];
-  return <Table label={t.servers} rows={rows} columns={columns} keyOf={({ ID }) => ID} />;
+  return <Table label={t.servers} rows={rows} columns={columns} getKey={({ ID }) => ID} />;
 }

@@ -7,7 +7,7 @@ import { Card } from '../design/Card';
 import { Page } from '../design/Page';
 import { useLeader } from '../live/Connection';
 import { Snapshots } from '../snapshots/Snapshots';
-import { leaderOf, serversOf, useAutopilot } from './autopilot';
+import { findLeader, listServers, useAutopilot } from './autopilot';
 import { GossipPool } from './GossipPool';
 import { useText } from './messages';
 import { RaftGroup } from './RaftGroup';
@@ -15,7 +15,7 @@ import { RaftGroup } from './RaftGroup';
 export function ServersPage({ dc }: { dc: string }) {
   const t = useText();
   const state = useAutopilot(dc).data;
-  const leader = useLeader(dc).data && state && leaderOf(state);
+  const leader = useLeader(dc).data && state && findLeader(state);
   return (
     <Page
       title={t.servers}
@@ -24,7 +24,7 @@ export function ServersPage({ dc }: { dc: string }) {
     >
       <RaftGroup dc={dc} />
       <div className="columns">
-        <RoundTripMap dc={dc} serverNames={serversOf(state).map(({ Name }) => Name)} />
+        <RoundTripMap dc={dc} serverNames={listServers(state).map(({ Name }) => Name)} />
         <div className="stack">
           {dc === settings.LocalDatacenter ? (
             <GossipPool dc={dc} />

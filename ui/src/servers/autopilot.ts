@@ -23,6 +23,6 @@ export interface Autopilot {
 /** The endpoint does not block. Only the leader has this state, and computes it every two seconds. */
 export const useAutopilot = (dc: string) => useLive<Autopilot>('/v1/operator/autopilot/state', { dc, stale: false }, 2);
 
-export const serversOf = (state: Autopilot | null | undefined) => Object.values(state?.Servers ?? {});
+export const listServers = (state: Autopilot | null | undefined) => Object.values(state?.Servers ?? {});
 
-export const leaderOf = (state: Autopilot) => state.Servers?.[state.Leader];
+export const findLeader = (state: Autopilot) => state.Servers?.[state.Leader];

@@ -35,7 +35,7 @@ export function GatewayListeners({ dc, name, kind }: Props & { kind: string }) {
     <Card title={t.listeners}>
       <Loaded live={live} missing={<p className="padded muted">{t.noListeners}</p>}>
         {(gateway) => (
-          <Items items={gateway.Listeners ?? []} keyOf={keyOfListener} first={shownFirst} empty={t.noListeners}>
+          <Items items={gateway.Listeners ?? []} getKey={keyOfListener} first={shownFirst} empty={t.noListeners}>
             {(listener) => <ListenerLine dc={dc} listener={listener} fault={findListenerFault(gateway, listener)} />}
           </Items>
         )}
@@ -82,7 +82,7 @@ export function GatewayRoutes({ dc, name }: Props) {
             {(tcpRoutes) => (
               <Items
                 items={select([...httpRoutes, ...tcpRoutes])}
-                keyOf={({ route }) => `${route.Kind}/${route.Name}`}
+                getKey={({ route }) => `${route.Kind}/${route.Name}`}
                 first={shownFirst}
                 empty={t.noRoutes}
               >

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { addressOf, instanceKey } from '../catalog/instances';
-import { distinct, matches, pairsOf } from '../catalog/search';
+import { formatInstanceAddress, instanceKey } from '../catalog/instances';
+import { distinct, formatMetaPairs, matches } from '../catalog/search';
 import type { Check, Instance } from '../catalog/types';
 import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { decidingCheck, reasonOf, stateOf } from '../health/health';
+import { computeState, decidingCheck, findReason } from '../health/health';
 import { StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames } from '../i18n/format';
 import { Link } from '../routing/Link';
@@ -16,7 +16,7 @@ import { useText } from './messages';
 /** What is named beside each instance: its node on the page of a service, its service on the page of a node. */
 type Beside = 'node' | 'service';
 
-type Row = ReturnType<typeof rowOf>;
+type Row = ReturnType<typeof buildRow>;
 
 export function InstanceList({ dc, instances, beside }: { dc: string; instances: Instance[]; beside: Beside }) {
   const t = useText();
@@ -24,7 +24,7 @@ export function InstanceList({ dc, instances, beside }: { dc: string; instances:
   const [search, setSearch] = useSearchParam('filter');
   const [state, setState] = useSearchParam('status');
   const [tag, setTag] = useSearchParam('tag');
-  const rows = useMemo(() => instances.map(rowOf).sort((a, b) => compareNames(a.id, b.id)), [instances]);
+  const rows = useMemo(() => instances.map(buildRow).sort((a, b) => compareNames(a.id, b.id)), [instances]);
   const shown = rows.filter(
     (row) =>
       matches(search, [row.id, row[beside], row.address, ...row.tags, ...row.meta]) &&
@@ -42,7 +42,7 @@ export function InstanceList({ dc, instances, beside }: { dc: string; instances:
         {shown.length === 0 ? (
           <NoMatch />
         ) : (
-          <Table label={t.instances} rows={shown} columns={columns} keyOf={({ key }) => key} sortedBy="state" />
+          <Table label={t.instances} rows={shown} columns={columns} getKey={({ key }) => key} sortedBy="state" />
         )}
       </div>
     </>
@@ -53,22 +53,22 @@ export function InstanceList({ dc, instances, beside }: { dc: string; instances:
 export function InstanceTable({ dc, label, instances }: { dc: string; label: string; instances: Instance[] }) {
   const columns = useColumns(dc, 'node');
   return (
-    <Table label={label} rows={instances.map(rowOf)} columns={columns} keyOf={({ key }) => key} sortedBy="state" />
+    <Table label={label} rows={instances.map(buildRow)} columns={columns} getKey={({ key }) => key} sortedBy="state" />
   );
 }
 
-function rowOf(instance: Instance) {
+function buildRow(instance: Instance) {
   const { Node, Service, Checks } = instance;
   return {
     key: instanceKey(instance),
     id: Service.ID,
     service: Service.Service,
     node: Node.Node,
-    address: addressOf(instance),
+    address: formatInstanceAddress(instance),
     tags: Service.Tags ?? [],
-    meta: pairsOf(Service.Meta),
+    meta: formatMetaPairs(Service.Meta),
     checks: Checks,
-    state: stateOf(Checks),
+    state: computeState(Checks),
   };
 }
 
@@ -113,8 +113,8 @@ function Verdict({ checks }: { checks: Check[] }) {
   const t = useText();
   const check = decidingCheck(checks);
   return check ? (
-    <span className="reason small" title={reasonOf(check)}>
-      {reasonOf(check)}
+    <span className="reason small" title={findReason(check)}>
+      {findReason(check)}
     </span>
   ) : (
     <span className="muted small">{t.allPass(checks.length)}</span>

@@ -1,7 +1,7 @@
 import { SearchX } from 'lucide-react';
 import { path } from '../api/url';
 import { dnsQuery } from '../catalog/dns';
-import { addressOf, instancesOf, serversService } from '../catalog/instances';
+import { formatInstanceAddress, listInstances, serversService } from '../catalog/instances';
 import { useNode } from '../catalog/queries';
 import type { Instance } from '../catalog/types';
 import { Card } from '../design/Card';
@@ -10,7 +10,7 @@ import { Page } from '../design/Page';
 import { Properties } from '../design/Properties';
 import { Tags } from '../design/Tags';
 import { Checks } from '../health/Checks';
-import { maintenanceCheckId, stateOf } from '../health/health';
+import { computeState, maintenanceCheckId } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { formatAddress } from '../i18n/format';
 import { WithHistory } from '../journal/WithHistory';
@@ -36,7 +36,7 @@ const filterString = (text: string) => `"${text.replaceAll('\\', '\\\\').replace
 export function InstancePage({ dc, name, node, id }: Props) {
   const t = useText();
   const live = useNode(dc, node);
-  const instance = live.data && instancesOf(live.data).find(({ Service }) => Service.ID === id);
+  const instance = live.data && listInstances(live.data).find(({ Service }) => Service.ID === id);
   const filter = `Node.Node == ${filterString(node)} and Service.ID == ${filterString(id)}`;
   const missing = (
     <Empty icon={SearchX} title={t.noInstance(id, node)}>
@@ -52,8 +52,8 @@ export function InstancePage({ dc, name, node, id }: Props) {
         { label: t.services, to: paths.section(dc, 'services') },
         { label: name, to: paths.service(dc, name) },
       ]}
-      badges={instance && <StateBadge state={stateOf(instance.Checks)} />}
-      summary={instance && `${node} · ${addressOf(instance)}`}
+      badges={instance && <StateBadge state={computeState(instance.Checks)} />}
+      summary={instance && `${node} · ${formatInstanceAddress(instance)}`}
       actions={instance && name !== serversService && <Actions dc={dc} instance={instance} />}
       question={{
         http: path`/v1/health/service/${name}?dc=${dc}&filter=${filter}`,
@@ -89,11 +89,11 @@ function Details({ dc, instance }: { dc: string; instance: Instance }) {
   ]);
   const facts = {
     [t.node]: <Link to={paths.node(dc, Node.Node)}>{Node.Node}</Link>,
-    [t.address]: addressOf(instance),
+    [t.address]: formatInstanceAddress(instance),
     ...Object.fromEntries(tagged),
     [t.tags]: <Tags tags={Service.Tags} shownMax={Infinity} />,
     [t.kind]: Service.Kind || 'service',
-    [t.weights]: Service.Weights && t.weightsOf(Service.Weights.Passing, Service.Weights.Warning),
+    [t.weights]: Service.Weights && t.formatWeights(Service.Weights.Passing, Service.Weights.Warning),
   };
   return (
     <>

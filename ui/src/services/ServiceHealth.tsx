@@ -1,6 +1,6 @@
 import type { Instance } from '../catalog/types';
 import { Card } from '../design/Card';
-import { type Counts, compareStates, decidingCheck, reasonOf, stateOfCheck } from '../health/health';
+import { type Counts, compareStates, decidingCheck, findReason, stateOfCheck } from '../health/health';
 import { StateBar, StateLegend } from '../health/StateBar';
 import { FailingSince } from '../journal/FailingSince';
 import { useText } from './messages';
@@ -16,7 +16,7 @@ export function ServiceHealth({ dc, instances, counts }: { dc: string; instances
         <StateBar counts={counts} />
         {cause && (
           <p>
-            <span className="reason mono">{reasonOf(cause)}</span>
+            <span className="reason mono">{findReason(cause)}</span>
             <FailingSince dc={dc} check={cause} />
           </p>
         )}

@@ -6,7 +6,7 @@ import { useLive } from '../live/useLive';
 import { IntentionList } from '../mesh/intentions/IntentionsPage';
 import { type Intention, isLocal } from '../mesh/intentions/intention';
 import { meshPath } from '../mesh/meshPath';
-import { callsOf } from '../mesh/topology/gateways';
+import { listCalls } from '../mesh/topology/gateways';
 import { Connections } from '../mesh/topology/TopologyPage';
 import { useTopology } from '../mesh/useTopology';
 import { Link } from '../routing/Link';
@@ -61,7 +61,7 @@ function Calls({ dc, name }: Props) {
     <Card title={t.traffic}>
       <Loaded live={useTopology(dc)}>
         {(topology) => {
-          const edges = callsOf(topology, name);
+          const edges = listCalls(topology, name);
           return edges.length > 0 ? (
             <Connections dc={dc} edges={edges} />
           ) : (

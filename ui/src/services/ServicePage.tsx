@@ -7,7 +7,7 @@ import type { Instance } from '../catalog/types';
 import { Card } from '../design/Card';
 import { Copyable } from '../design/Copyable';
 import { Page } from '../design/Page';
-import { countStates, stateOf, stateOfService, totalOf } from '../health/health';
+import { computeState, countStates, stateOfService, sumCounts } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { WithHistory } from '../journal/WithHistory';
 import { fitsInPath } from '../kv/store/names';
@@ -30,7 +30,7 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
   const t = useText();
   const live = useInstances(dc, name);
   const { counts, state, nodeCount, tags } = useMemo(() => summarize(live.data ?? []), [live.data]);
-  const total = totalOf(counts);
+  const total = sumCounts(counts);
   const { calls } = combine(state, useFailingCalls(dc).get(name));
   return (
     <Page
@@ -80,7 +80,7 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
 }
 
 function summarize(instances: readonly Instance[]) {
-  const counts = countStates(instances.map(({ Checks }) => stateOf(Checks)));
+  const counts = countStates(instances.map(({ Checks }) => computeState(Checks)));
   return {
     counts,
     state: stateOfService(counts),

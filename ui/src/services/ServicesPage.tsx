@@ -3,12 +3,12 @@ import { path } from '../api/url';
 import { serversService } from '../catalog/instances';
 import { LoadedCatalog } from '../catalog/LoadedCatalog';
 import { distinct } from '../catalog/search';
-import { countsOf, rowsMax, type ServiceRow, type StateCounts, useSummary } from '../catalog/summary';
+import { rowsMax, type ServiceRow, type StateCounts, toCounts, useSummary } from '../catalog/summary';
 import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { Page } from '../design/Page';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { compareStates, reasonOf, stateOfService, totalOf } from '../health/health';
+import { compareStates, findReason, stateOfService, sumCounts } from '../health/health';
 import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatNumber } from '../i18n/format';
@@ -23,14 +23,14 @@ import { paths } from '../routing/paths';
 import { HowToRegister } from './HowToRegister';
 import { useText } from './messages';
 
-type Row = ReturnType<typeof rowOf>;
+type Row = ReturnType<typeof buildRow>;
 type Failing = Map<string, FailingCalls>;
 
 export function ServicesPage({ dc }: { dc: string }) {
   const t = useText();
   const [search] = useSearchParam('filter');
   const live = useSummary(dc, { services: rowsMax }, search);
-  const count = live.data ? totalOf(countsOf(live.data.ServiceCounts)) : 0;
+  const count = live.data ? sumCounts(toCounts(live.data.ServiceCounts)) : 0;
   const failing = useFailingCalls(dc, live.data ?? undefined);
   return (
     <Page
@@ -66,7 +66,7 @@ function ServiceList({ dc, services, failing }: { dc: string; services: ServiceR
     group,
     services.some(({ SidecarOf }) => SidecarOf),
   );
-  const rows = useMemo(() => rowsOf(services, group, failing), [services, group, failing]);
+  const rows = useMemo(() => buildRows(services, group, failing), [services, group, failing]);
   const all = (field: 'Tags' | 'Sources' | 'Kinds') => distinct(rows.flatMap((row) => row[field]));
   const metaKeys = distinct(rows.flatMap(({ Meta }) => Meta.flatMap((pair) => pair.split('=', 1))));
   const shown = rows.filter(
@@ -95,7 +95,7 @@ function ServiceList({ dc, services, failing }: { dc: string; services: ServiceR
             label={t.services}
             rows={shown}
             columns={columns}
-            keyOf={({ Name }) => Name}
+            getKey={({ Name }) => Name}
             sortedBy={group ? 'group' : 'state'}
           />
         )}
@@ -104,18 +104,18 @@ function ServiceList({ dc, services, failing }: { dc: string; services: ServiceR
   );
 }
 
-function rowsOf(services: ServiceRow[], groupKey: string, failing: Failing) {
+function buildRows(services: ServiceRow[], groupKey: string, failing: Failing) {
   const sidecars = new Map<string, ServiceRow[]>();
   for (const row of services)
     if (row.SidecarOf) sidecars.set(row.SidecarOf, [...(sidecars.get(row.SidecarOf) ?? []), row]);
   return services
     .filter(({ SidecarOf }) => !SidecarOf)
-    .map((service) => rowOf(service, sidecars.get(service.Name) ?? [], groupKey, failing.get(service.Name)));
+    .map((service) => buildRow(service, sidecars.get(service.Name) ?? [], groupKey, failing.get(service.Name)));
 }
 
 /** Sidecars have no rows, so their failures count for their service. */
-function rowOf(service: ServiceRow, proxies: ServiceRow[], groupKey: string, calls?: FailingCalls) {
-  const counts = countsOf(service.Instances);
+function buildRow(service: ServiceRow, proxies: ServiceRow[], groupKey: string, calls?: FailingCalls) {
+  const counts = toCounts(service.Instances);
   const group = service.Meta.find((pair) => pair.startsWith(`${groupKey}=`))?.slice(groupKey.length + 1) ?? '';
   const count = (state: keyof StateCounts) => sum(proxies.map(({ Instances }) => Instances[state]));
   const sidecars = {
@@ -149,7 +149,7 @@ function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<
     width: 100,
     only: 'wide',
     cell: ({ sidecars }) =>
-      totalOf(sidecars) > 0 && `${formatNumber(sidecars.passing)}/${formatNumber(totalOf(sidecars))}`,
+      sumCounts(sidecars) > 0 && `${formatNumber(sidecars.passing)}/${formatNumber(sumCounts(sidecars))}`,
   };
   return [
     {
@@ -168,11 +168,11 @@ function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<
       id: 'instances',
       title: t.instances,
       width: 220,
-      compare: (a, b) => totalOf(a.counts) - totalOf(b.counts),
+      compare: (a, b) => sumCounts(a.counts) - sumCounts(b.counts),
       cell: ({ counts }) => (
         <>
           <StateBar counts={counts} />
-          {formatNumber(counts.passing)}/{formatNumber(totalOf(counts))} <span className="muted">{t.passing}</span>
+          {formatNumber(counts.passing)}/{formatNumber(sumCounts(counts))} <span className="muted">{t.passing}</span>
         </>
       ),
     },
@@ -184,7 +184,7 @@ function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<
       width: '36%',
       cell: ({ calls, Cause, Kinds, Sources, Tags: tags }) => {
         if (calls) return <FailingCallsLink dc={dc} calls={calls} />;
-        if (Cause) return <span className="reason mono">{reasonOf(Cause)}</span>;
+        if (Cause) return <span className="reason mono">{findReason(Cause)}</span>;
         return <Tags tags={[...Kinds, ...tags, ...Sources]} />;
       },
     },

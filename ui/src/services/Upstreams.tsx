@@ -9,7 +9,7 @@ import { useText } from './messages';
 export function Upstreams({ dc, sidecars }: { dc: string; sidecars: Instance[] }) {
   const t = useText();
   const all = sidecars.flatMap(({ Service }) => Service.Proxy?.Upstreams ?? []);
-  const rows = [...new Map(all.map((it) => [keyOf(it), it])).values()];
+  const rows = [...new Map(all.map((it) => [buildKey(it), it])).values()];
   const columns: Column<Upstream>[] = [
     {
       id: 'upstream',
@@ -23,13 +23,13 @@ export function Upstreams({ dc, sidecars }: { dc: string; sidecars: Instance[] }
           </Link>
         ),
     },
-    { id: 'listener', title: t.localAddress, cell: (it) => <code>{listenerOf(it)}</code> },
+    { id: 'listener', title: t.localAddress, cell: (it) => <code>{formatListener(it)}</code> },
     { id: 'cluster', title: t.datacenterOrPeer, cell: (it) => it.DestinationPeer || it.Datacenter || dc },
   ];
   return (
     <Card title={t.upstreams}>
       {rows.length > 0 ? (
-        <Table label={t.upstreams} rows={rows} columns={columns} keyOf={keyOf} />
+        <Table label={t.upstreams} rows={rows} columns={columns} getKey={buildKey} />
       ) : (
         <p className="padded muted">{t.noUpstreams}</p>
       )}
@@ -37,9 +37,10 @@ export function Upstreams({ dc, sidecars }: { dc: string; sidecars: Instance[] }
   );
 }
 
-const keyOf = (it: Upstream) => JSON.stringify([it.DestinationName, it.DestinationPeer, it.Datacenter, listenerOf(it)]);
+const buildKey = (it: Upstream) =>
+  JSON.stringify([it.DestinationName, it.DestinationPeer, it.Datacenter, formatListener(it)]);
 
-function listenerOf({ LocalBindAddress: host = '127.0.0.1', LocalBindPort: port, LocalBindSocketPath }: Upstream) {
+function formatListener({ LocalBindAddress: host = '127.0.0.1', LocalBindPort: port, LocalBindSocketPath }: Upstream) {
   if (!port) return LocalBindSocketPath;
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

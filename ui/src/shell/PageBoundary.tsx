@@ -1,6 +1,6 @@
 import { Bug } from 'lucide-react';
 import { Component, type ReactNode } from 'react';
-import { messageOf } from '../api/ApiError';
+import { formatError } from '../api/ApiError';
 import { Empty } from '../design/Empty';
 import { useText } from './messages';
 
@@ -22,7 +22,7 @@ function Crashed({ error }: { error: unknown }) {
   return (
     <Empty icon={Bug} title={t.crashed}>
       <p>{t.crashedAdvice}</p>
-      <pre>{messageOf(error)}</pre>
+      <pre>{formatError(error)}</pre>
       <button type="button" className="button" onClick={() => location.reload()}>
         {t.reload}
       </button>

@@ -1,6 +1,6 @@
 import { LogIn } from 'lucide-react';
 import type { AuthMethod } from '../acl/types';
-import { messageOf } from '../api/ApiError';
+import { formatError } from '../api/ApiError';
 import { requestJson } from '../api/client';
 import { useResponse } from '../live/useResponse';
 import { useStore } from '../state/store';
@@ -26,7 +26,7 @@ export function OidcButtons({ isRemembered }: { isRemembered: boolean }) {
       ))}
       {failure !== undefined && (
         <p className="notice critical" role="alert">
-          <strong>{t.loginFailed}</strong> {messageOf(failure)}
+          <strong>{t.loginFailed}</strong> {formatError(failure)}
         </p>
       )}
     </>

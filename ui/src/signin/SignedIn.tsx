@@ -1,6 +1,6 @@
 import { LogOut } from 'lucide-react';
 import { grantNames, tokenName } from '../acl/names';
-import { isUnknownToken, messageOf } from '../api/ApiError';
+import { formatError, isUnknownToken } from '../api/ApiError';
 import { setToken, token } from '../api/token';
 import { Card } from '../design/Card';
 import { Properties } from '../design/Properties';
@@ -17,7 +17,7 @@ export function SignedIn() {
     closeTokenDialog();
     const secret = token.get();
     setToken('', false);
-    destroyLoginToken(secret, self).catch((failure) => toast(t.notDestroyed(messageOf(failure)), 'critical'));
+    destroyLoginToken(secret, self).catch((failure) => toast(t.notDestroyed(formatError(failure)), 'critical'));
   }
 
   if (!self && !error) return null;
@@ -41,7 +41,7 @@ export function SignedIn() {
           }}
         />
       ) : (
-        <p className="padded">{isUnknownToken(error) ? t.ended : messageOf(error)}</p>
+        <p className="padded">{isUnknownToken(error) ? t.ended : formatError(error)}</p>
       )}
       {self?.AuthMethod && <p className="padded muted small">{t.fromLogin(self.AuthMethod)}</p>}
     </Card>

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Interruption, isUnknownToken, messageOf } from '../api/ApiError';
+import { formatError, Interruption, isUnknownToken } from '../api/ApiError';
 import { settings } from '../api/settings';
 import { setToken, token } from '../api/token';
 import { Confirm } from '../design/Confirm';
@@ -24,7 +24,7 @@ export function TokenDialog() {
     readToken(replaced)
       .catch(() => undefined)
       .then((self) => destroyLoginToken(replaced, self))
-      .catch((failure) => toast(t.notDestroyed(messageOf(failure)), 'critical'));
+      .catch((failure) => toast(t.notDestroyed(formatError(failure)), 'critical'));
   }
 
   function forget() {

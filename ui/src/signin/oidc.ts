@@ -2,7 +2,7 @@ import type { Token } from '../acl/types';
 import { requestJson } from '../api/client';
 import { settings } from '../api/settings';
 import { setToken } from '../api/token';
-import { hrefOf, navigate } from '../routing/location';
+import { navigate, toHref } from '../routing/location';
 import { tokenDialog } from './session';
 
 /** The state that the tab stores while the user is on the OIDC provider's pages. */
@@ -15,7 +15,7 @@ interface PendingLogin {
 }
 
 const storedName = `praetor.login${settings.ProxyPrefix}`;
-const callbackPath = hrefOf('oidc/callback');
+const callbackPath = toHref('oidc/callback');
 
 export const oidcRedirectUri = location.origin + callbackPath;
 

@@ -1,5 +1,5 @@
 import type { Token } from '../acl/types';
-import { isUnknownToken, messageOf } from '../api/ApiError';
+import { formatError, isUnknownToken } from '../api/ApiError';
 import { request, requestJson } from '../api/client';
 import { settings } from '../api/settings';
 import { setToken } from '../api/token';
@@ -32,6 +32,6 @@ export async function signIn(secret: string, isRemembered: boolean) {
 export async function destroyLoginToken(secret: string, self?: Token | null) {
   if (self && !self.AuthMethod) return;
   await request('POST', '/v1/acl/logout', { secret }).catch((error) => {
-    if (!isUnknownToken(error) && !messageOf(error).includes("wasn't created via login")) throw error;
+    if (!isUnknownToken(error) && !formatError(error).includes("wasn't created via login")) throw error;
   });
 }

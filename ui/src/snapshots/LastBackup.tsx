@@ -18,7 +18,7 @@ export function LastBackup({ dc }: { dc: string }) {
   const t = useText();
   const now = useNow();
   const { data } = useLive<{ Value: string | null }[]>('/v1/kv/consul-snapshot/last-backup', { dc }, 10);
-  const backup = backupOf(data?.[0]?.Value);
+  const backup = parseBackup(data?.[0]?.Value);
   // Applications may be able to write the key, so a warning of the servers overrides it. An agent examines only its own servers.
   const canVerify = backup && dc === settings.LocalDatacenter;
   const status = useLive<ClusterStatus>(canVerify ? '/v1/praetor/status' : null, {}, 60).data;
@@ -42,7 +42,7 @@ export function LastBackup({ dc }: { dc: string }) {
   );
 }
 
-function backupOf(value: string | null | undefined): GoodBackup | undefined {
+function parseBackup(value: string | null | undefined): GoodBackup | undefined {
   try {
     const backup = JSON.parse(atob(value ?? ''));
     return Number.isNaN(Date.parse(backup.Time)) ? undefined : backup;

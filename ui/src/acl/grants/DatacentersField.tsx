@@ -1,7 +1,7 @@
 import { TextField } from '../../design/Fields';
 import { useText } from '../messages';
 
-/** A field for comma-separated names. Empty names stay while the user types, and `bodyOf` removes them. */
+/** A field for comma-separated names. Empty names stay while the user types, and `toRequestBody` removes them. */
 export function DatacentersField({
   value,
   onChange,

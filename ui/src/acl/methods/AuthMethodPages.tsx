@@ -23,7 +23,7 @@ export function AuthMethodsPage({ dc }: Place) {
     <ListPage
       dc={dc}
       kind={authMethods}
-      textsOf={(it) => [it.Type, it.DisplayName ?? '']}
+      listTexts={(it) => [it.Type, it.DisplayName ?? '']}
       columns={[
         { id: 'type', title: t.type, width: 120, cell: (it) => it.Type },
         { id: 'description', title: t.description, only: 'wide', cell: (it) => it.Description || it.DisplayName },
@@ -137,7 +137,7 @@ function RulesAndTokens({ dc, authmethod }: { dc: string; authmethod: string }) 
         query={{ authmethod }}
         title={t['binding-rules']}
         action={add}
-        detailOf={(rule) => rule.Selector || t.everyLogin}
+        formatDetail={(rule) => rule.Selector || t.everyLogin}
       />
       <Related dc={dc} kind={tokens} query={{ authmethod }} title={t.loginTokens} />
     </>

@@ -16,7 +16,10 @@ export function BindingRulePage({ dc, id }: Place) {
       id={id}
       kind={bindingRules}
       blank={{ ID: '', AuthMethod: method, BindType: 'role', BindName: '' }}
-      parentOf={({ AuthMethod }) => ({ label: AuthMethod, to: paths.aclObject(dc, 'auth-methods', AuthMethod) })}
+      buildParentCrumb={({ AuthMethod }) => ({
+        label: AuthMethod,
+        to: paths.aclObject(dc, 'auth-methods', AuthMethod),
+      })}
     >
       {(rule, change) => (
         <>

@@ -22,10 +22,10 @@ export function DeleteButton<T extends object>({
 }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
-  const name = kind.nameOf(object);
+  const name = kind.getName(object);
 
   async function remove() {
-    await request('DELETE', path`/v1/acl/${kind.one}/${kind.idOf(object)}`, { query: { dc } });
+    await request('DELETE', path`/v1/acl/${kind.one}/${kind.getId(object)}`, { query: { dc } });
     toast(t.deleted(name));
     navigate(returnTo, { force: true });
   }

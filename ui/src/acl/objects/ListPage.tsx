@@ -23,14 +23,14 @@ interface Props<T> {
   /** The columns after the name. */
   columns: Column<T>[];
   /** The searchable texts besides the ID, the name and the description. */
-  textsOf: (object: T) => string[];
+  listTexts: (object: T) => string[];
   filters?: ReactNode;
   isShown?: (object: T) => boolean;
 }
 
 const tabs = ['tokens', 'policies', 'roles', 'auth-methods'] as const;
 
-export function ListPage<T extends AclObject>({ dc, kind, columns, textsOf, filters, isShown }: Props<T>) {
+export function ListPage<T extends AclObject>({ dc, kind, columns, listTexts, filters, isShown }: Props<T>) {
   const t = useText();
   const live = useLive<T[]>(`/v1/acl/${kind.many}`, { dc });
   const [search, setSearch] = useSearchParam('filter');
@@ -40,7 +40,7 @@ export function ListPage<T extends AclObject>({ dc, kind, columns, textsOf, filt
   const shown = all.filter(
     (it) =>
       isShown?.(it) !== false &&
-      matches(search, [kind.idOf(it), kind.nameOf(it), it.Description ?? '', ...textsOf(it)]),
+      matches(search, [kind.getId(it), kind.getName(it), it.Description ?? '', ...listTexts(it)]),
   );
   const empty = <Empty icon={ShieldCheck} title={t.noneYet(t[kind.many])} />;
   return (
@@ -83,7 +83,7 @@ export function ListPage<T extends AclObject>({ dc, kind, columns, textsOf, filt
                     label={t[kind.many]}
                     rows={shown}
                     columns={[name, ...columns]}
-                    keyOf={kind.idOf}
+                    getKey={kind.getId}
                     sortedBy="name"
                   />
                 )}
@@ -96,14 +96,14 @@ export function ListPage<T extends AclObject>({ dc, kind, columns, textsOf, filt
   );
 }
 
-function nameColumn<T>(dc: string, { many, idOf, nameOf }: Kind<T>, title: string): Column<T> {
+function nameColumn<T>(dc: string, { many, getId, getName }: Kind<T>, title: string): Column<T> {
   return {
     id: 'name',
     title,
-    compare: (a, b) => compareNames(nameOf(a), nameOf(b)),
+    compare: (a, b) => compareNames(getName(a), getName(b)),
     cell: (it) => (
-      <Link className="name" title={nameOf(it)} to={paths.aclObject(dc, many, idOf(it))}>
-        {nameOf(it)}
+      <Link className="name" title={getName(it)} to={paths.aclObject(dc, many, getId(it))}>
+        {getName(it)}
       </Link>
     ),
   };

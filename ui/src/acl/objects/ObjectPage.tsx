@@ -13,7 +13,7 @@ import type { Kind } from '../kinds';
 import { useText } from '../messages';
 import { isBuiltIn } from '../names';
 import type { AclObject } from '../types';
-import { bodyOf } from './body';
+import { toRequestBody } from './body';
 import { DeleteButton } from './DeleteButton';
 import { MayWrite } from './mayWrite';
 import { ObjectForm } from './ObjectForm';
@@ -30,7 +30,7 @@ interface Props<T> extends Place {
   /** Throws if the object must not be created. */
   beforeCreate?: (value: T) => Promise<void>;
   /** The parent page. The default is the list of objects of this kind. */
-  parentOf?: (object: T) => { label: string; to: string };
+  buildParentCrumb?: (object: T) => { label: string; to: string };
   /** Buttons for actions other than save and delete. */
   actions?: (stored: T) => ReactNode;
   /** Cards beside the form. */
@@ -43,7 +43,7 @@ export function ObjectPage<T extends AclObject>({ id, ...props }: Props<T>) {
   return id ? <Existing {...props} id={id} /> : <New {...props} />;
 }
 
-function New<T extends AclObject>({ dc, kind, blank, beforeCreate, parentOf, children }: Props<T>) {
+function New<T extends AclObject>({ dc, kind, blank, beforeCreate, buildParentCrumb, children }: Props<T>) {
   const t = useText();
   const [draft, setDraft] = useState<T>();
   const value = draft ?? blank;
@@ -51,9 +51,9 @@ function New<T extends AclObject>({ dc, kind, blank, beforeCreate, parentOf, chi
 
   async function create() {
     await beforeCreate?.(value);
-    const created = await requestJson<T>('PUT', `/v1/acl/${kind.one}`, { query: { dc }, body: bodyOf(value) });
-    toast(t.saved(kind.nameOf(created)));
-    navigate(paths.aclObject(dc, kind.many, kind.idOf(created)), { replace: true, force: true });
+    const created = await requestJson<T>('PUT', `/v1/acl/${kind.one}`, { query: { dc }, body: toRequestBody(value) });
+    toast(t.saved(kind.getName(created)));
+    navigate(paths.aclObject(dc, kind.many, kind.getId(created)), { replace: true, force: true });
     scrollTo(0, 0);
   }
 
@@ -61,7 +61,7 @@ function New<T extends AclObject>({ dc, kind, blank, beforeCreate, parentOf, chi
     <Page
       title={t.new(t[kind.one])}
       summary={t[`${kind.one}-purpose`]}
-      crumbs={[parentOf?.(value) ?? { label: t[kind.many], to: paths.aclList(dc, kind.many) }]}
+      crumbs={[buildParentCrumb?.(value) ?? { label: t[kind.many], to: paths.aclList(dc, kind.many) }]}
     >
       <ObjectForm action={t.create} onSave={create}>
         {children(value, (changes) => setDraft({ ...value, ...changes }))}
@@ -75,7 +75,7 @@ function Existing<T extends AclObject>({
   dc,
   id,
   kind,
-  parentOf,
+  buildParentCrumb,
   actions,
   aside,
   children,
@@ -86,19 +86,19 @@ function Existing<T extends AclObject>({
   const [draft, setDraft] = useState<T>();
   useLeaveGuard(draft && t.leave);
   const stored = live.data;
-  const parent = (stored && parentOf?.(stored)) ?? { label: t[kind.many], to: paths.aclList(dc, kind.many) };
+  const parent = (stored && buildParentCrumb?.(stored)) ?? { label: t[kind.many], to: paths.aclList(dc, kind.many) };
 
   async function save(value: T) {
-    const saved = await requestJson<T>('PUT', target, { query: { dc }, body: bodyOf(value) });
+    const saved = await requestJson<T>('PUT', target, { query: { dc }, body: toRequestBody(value) });
     show(saved);
     // Keep what the user typed during the request as a draft of the saved object.
     setDraft((latest) => (latest && latest !== value ? { ...latest, ModifyIndex: saved.ModifyIndex } : undefined));
-    toast(t.saved(kind.nameOf(value)));
+    toast(t.saved(kind.getName(value)));
   }
 
   return (
     <Page
-      title={stored ? kind.nameOf(stored) : t[kind.one]}
+      title={stored ? kind.getName(stored) : t[kind.one]}
       badges={isBuiltIn(id) && <span className="badge accent">{t.builtIn}</span>}
       crumbs={[parent]}
       actions={

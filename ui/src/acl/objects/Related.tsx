@@ -17,23 +17,23 @@ interface Props<T> {
   query: Query;
   title: string;
   action?: ReactNode;
-  detailOf?: (object: T) => string;
+  formatDetail?: (object: T) => string;
 }
 
-export function Related<T>({ dc, kind, query, title, action, detailOf = kind.idOf }: Props<T>) {
+export function Related<T>({ dc, kind, query, title, action, formatDetail = kind.getId }: Props<T>) {
   const t = useText();
   const live = useLive<T[]>(`/v1/acl/${kind.many}`, { dc, ...query, stale: false }, 10);
   return (
     <Card title={title} aside={action || (live.data && formatNumber(live.data.length))}>
       <Loaded live={live.data === null ? { data: [] } : live}>
         {(objects) => (
-          <Items items={objects} keyOf={kind.idOf} first={5} empty={t.none}>
+          <Items items={objects} getKey={kind.getId} first={5} empty={t.none}>
             {(it) => (
               <>
-                <Link className="name" to={paths.aclObject(dc, kind.many, kind.idOf(it))}>
-                  {kind.nameOf(it)}
+                <Link className="name" to={paths.aclObject(dc, kind.many, kind.getId(it))}>
+                  {kind.getName(it)}
                 </Link>
-                <p className="muted mono">{detailOf(it)}</p>
+                <p className="muted mono">{formatDetail(it)}</p>
               </>
             )}
           </Items>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bodyOf } from './body';
+import { toRequestBody } from './body';
 
 test.each([
   // A policy for the datacenter "" would apply nowhere.
@@ -7,6 +7,7 @@ test.each([
   [{ ServiceIdentities: [{ Datacenters: ['dc1', ''] }] }, { ServiceIdentities: [{ Datacenters: ['dc1'] }] }],
   [{ ExpirationTTL: '', Unknown: 1 }, { Unknown: 1 }],
   [{ Config: '{"Host": "h"}' }, { Config: { Host: 'h' } }],
-])('%j is sent as %j', (draft, sent) => expect(JSON.parse(bodyOf(draft))).toEqual(sent));
+])('%j is sent as %j', (draft, sent) => expect(JSON.parse(toRequestBody(draft))).toEqual(sent));
 
-test('a configuration that is not JSON is not sent', () => expect(() => bodyOf({ Config: '{' })).toThrow('Config:'));
+test('a configuration that is not JSON is not sent', () =>
+  expect(() => toRequestBody({ Config: '{' })).toThrow('Config:'));

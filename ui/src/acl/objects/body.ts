@@ -1,7 +1,7 @@
-import { Interruption, messageOf } from '../../api/ApiError';
+import { formatError, Interruption } from '../../api/ApiError';
 
 /** Converts the form's draft to a request body. Fields that the web UI does not know are preserved. */
-export function bodyOf(draft: object): string {
+export function toRequestBody(draft: object): string {
   return JSON.stringify(draft, (name, value) => {
     if (name === 'Datacenters' && Array.isArray(value)) return value.filter(Boolean);
     if (name === 'ExpirationTTL' || name === 'MaxTokenTTL') return value || undefined;
@@ -13,6 +13,6 @@ function parseConfig(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new Interruption(`Config: ${messageOf(error)}`);
+    throw new Interruption(`Config: ${formatError(error)}`);
   }
 }

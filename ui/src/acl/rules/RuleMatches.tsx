@@ -3,12 +3,12 @@ import { Card } from '../../design/Card';
 import { Items } from '../../design/Items';
 import { useLive } from '../../live/useLive';
 import { useText } from './messages';
-import { reachOf } from './reach';
+import { computeReach } from './reach';
 
 const pollSeconds = 30;
 const shownMax = 8;
 
-const sampleOf = (names: string[]) => names.slice(0, shownMax).join('\n') + (names.length > shownMax ? '\n…' : '');
+const formatSample = (names: string[]) => names.slice(0, shownMax).join('\n') + (names.length > shownMax ? '\n…' : '');
 
 /** Shows which keys, services or nodes each rule matches, while the user types. */
 export function RuleMatches({ dc, text }: { dc: string; text: string }) {
@@ -27,11 +27,11 @@ export function RuleMatches({ dc, text }: { dc: string; text: string }) {
         'node',
         nodes.map(({ Node }) => Node),
       );
-    return reachOf(deferred, names);
+    return computeReach(deferred, names);
   }, [deferred, keys, services, nodes]);
   return (
     <Card title={t.matches} aside={t.matchesIn(dc)}>
-      <Items items={rules} keyOf={({ offset }) => `${offset}`} first={10} empty={t.noRules}>
+      <Items items={rules} getKey={({ offset }) => `${offset}`} first={10} empty={t.noRules}>
         {({ keyword, name, matches, beside }) => (
           <div className="stack tight">
             <div className="row">
@@ -39,7 +39,7 @@ export function RuleMatches({ dc, text }: { dc: string; text: string }) {
               <span className="badge">{t.matchCount(matches.length)}</span>
             </div>
             {beside[0] && <p className="notice warning">{t.beside(beside.length, name, beside[0])}</p>}
-            {matches.length > 0 && <pre>{sampleOf(matches)}</pre>}
+            {matches.length > 0 && <pre>{formatSample(matches)}</pre>}
           </div>
         )}
       </Items>

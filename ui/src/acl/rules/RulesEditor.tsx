@@ -5,7 +5,7 @@ import { CodeEditor } from '../../editor/CodeEditor';
 import { languages } from '../../editor/languages';
 import { offersAfter } from './completion';
 import { useText } from './messages';
-import { problemsOf, tones } from './problems';
+import { findProblems, tones } from './problems';
 
 /** Further problems are only underlined. */
 const listedMax = 5;
@@ -22,7 +22,7 @@ function complete(context: CompletionContext) {
 }
 
 const underlines = EditorView.decorations.compute(['doc'], (state) => {
-  const marks = problemsOf(state.sliceDoc())
+  const marks = findProblems(state.sliceDoc())
     .filter(({ at }) => at.text)
     .map(({ kind, at }) =>
       Decoration.mark({ class: `acl-problem ${tones[kind]}` }).range(at.offset, at.offset + at.text.length),
@@ -46,7 +46,7 @@ export function RulesEditor({
   onChange: (text: string) => void;
 }) {
   const t = useText();
-  const problems = useMemo(() => problemsOf(text).slice(0, listedMax), [text]);
+  const problems = useMemo(() => findProblems(text).slice(0, listedMax), [text]);
   return (
     <>
       <CodeEditor label={label} text={text} language={language} onChange={onChange} />

@@ -1,5 +1,5 @@
-import { attributesOf, levelsOf, namedResources, resourceOf, singleResources } from './resources';
-import { isComment, type Lexeme, lexemesOf } from './syntax';
+import { listAttributes, listLevels, namedResources, parseResource, singleResources } from './resources';
+import { isComment, type Lexeme, splitLexemes } from './syntax';
 
 /** The snippet is in CodeMirror's notation: Tab moves from one `#{}` to the next. */
 interface Offer {
@@ -17,18 +17,18 @@ const rules = [
 /** The completions for HCL text that ends before the identifier at the cursor. */
 export function offersAfter(text: string): Offer[] {
   // The added letter becomes part of a comment or a string that is still open.
-  const all = lexemesOf(`${text}x`);
+  const all = splitLexemes(`${text}x`);
   const current = all.pop()?.text;
   const before = all.filter((it) => !isComment(it));
   if (before[0]?.text === '{' || (current !== 'x' && current !== '"x')) return [];
   const resource = enclosingResource(before);
   if (before.at(-1)?.text === '=')
-    return levelsOf(resource ?? '').map((label) => ({ label, snippet: current === 'x' ? `"${label}"` : label }));
+    return listLevels(resource ?? '').map((label) => ({ label, snippet: current === 'x' ? `"${label}"` : label }));
   if (current !== 'x') return [];
-  return resource === undefined ? rules : attributesOf(resource).map(attribute);
+  return resource === undefined ? rules : listAttributes(resource).map(attribute);
 }
 
 function enclosingResource(before: Lexeme[]): string | undefined {
   const brace = before.findLastIndex(({ text }) => text === '{' || text === '}');
-  return before[brace]?.text === '{' ? resourceOf(before[brace - 2]?.text ?? '') : undefined;
+  return before[brace]?.text === '{' ? parseResource(before[brace - 2]?.text ?? '') : undefined;
 }

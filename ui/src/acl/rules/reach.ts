@@ -4,7 +4,7 @@ import { parse, unquote } from './syntax';
 const rulesMax = 50;
 
 /** Lists the existing names that each rule of a policy matches. `names` maps a resource type to its names. */
-export function reachOf(text: string, names: Map<string, readonly string[]>) {
+export function computeReach(text: string, names: Map<string, readonly string[]>) {
   const entries = parse(text);
   const rules = (Array.isArray(entries) ? entries : []).flatMap(({ name, children }) => {
     const keyword = unquote(name).toLowerCase();

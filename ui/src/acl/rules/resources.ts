@@ -4,9 +4,9 @@ export const namedResources = ['agent', 'event', 'key', 'node', 'query', 'servic
 /** Written `operator = "read"`. */
 export const singleResources = ['acl', 'keyring', 'mesh', 'operator', 'peering'];
 
-export const resourceOf = (keyword: string) => keyword.toLowerCase().replace(/_prefix$/, '');
+export const parseResource = (keyword: string) => keyword.toLowerCase().replace(/_prefix$/, '');
 
-export const levelsOf = (resource: string) =>
+export const listLevels = (resource: string) =>
   resource === 'key' ? ['read', 'list', 'write', 'deny'] : ['read', 'write', 'deny'];
 
-export const attributesOf = (resource: string) => (resource === 'service' ? ['policy', 'intentions'] : ['policy']);
+export const listAttributes = (resource: string) => (resource === 'service' ? ['policy', 'intentions'] : ['policy']);

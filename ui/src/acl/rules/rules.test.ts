@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { offersAfter } from './completion';
-import { problemsOf } from './problems';
+import { findProblems } from './problems';
 
 test.each([
   '',
@@ -11,7 +11,7 @@ test.each([
   '{"node": [{"a": [{"policy": "read"}]}]}',
   'operator = "" service "a" { policy = "read" intentions = "" }',
   'key "a" { policy = "read" } key "a" { policy = "deny" }',
-])('%j has no problem', (text) => expect(problemsOf(text)).toEqual([]));
+])('%j has no problem', (text) => expect(findProblems(text)).toEqual([]));
 
 test.each([
   ['key "a" { policy = "read"', 'unexpected', ''],
@@ -34,12 +34,13 @@ test.each([
   ['service "web-*" { policy = "read" }', 'star', '"web-*"'],
   ['key "secret/" { policy = "deny" }', 'exact', '"secret/"'],
   ['key_prefix "/a" { policy = "deny" }', 'slash', '"/a"'],
-])('%j has the problem %s', (text, kind, at) => expect(problemsOf(text)).toMatchObject([{ kind, at: { text: at } }]));
+])('%j has the problem %s', (text, kind, at) => expect(findProblems(text)).toMatchObject([{ kind, at: { text: at } }]));
 
-test('a key may be repeated with the same value', () => expect(problemsOf('acl = "write" acl = "write"')).toEqual([]));
+test('a key may be repeated with the same value', () =>
+  expect(findProblems('acl = "write" acl = "write"')).toEqual([]));
 
 test.each(['[', '{a=', '{a a '])('nesting of %j is bounded', (opener) =>
-  expect(problemsOf(`a = ${opener.repeat(20_000)}`)).toMatchObject([{ kind: 'unexpected' }]),
+  expect(findProblems(`a = ${opener.repeat(20_000)}`)).toMatchObject([{ kind: 'unexpected' }]),
 );
 
 test.each([

@@ -20,7 +20,7 @@ const depthMax = 50;
 const lexeme = /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|<<-?(\w+)[\s\S]*?(?:\n\s*\1\b|$)|"(?:\\.|[^"\\\n])*"?|[\w.-]+|\S/g;
 const word = /^([\w.-]|".*"$|<<)/;
 
-export const lexemesOf = (text: string): Lexeme[] =>
+export const splitLexemes = (text: string): Lexeme[] =>
   Array.from(text.matchAll(lexeme), (match) => ({ text: match[0], offset: match.index }));
 
 export const isComment = ({ text }: Lexeme) => /^(#|\/[/*])/.test(text);
@@ -29,7 +29,7 @@ export const unquote = ({ text }: Lexeme) => text.replace(/^"|"$/g, '');
 
 /** Parses HCL or JSON. Returns the entries, or the first unexpected lexeme. */
 export function parse(text: string): Entry[] | Lexeme {
-  const remaining = lexemesOf(text)
+  const remaining = splitLexemes(text)
     .filter((it) => !isComment(it))
     .reverse();
   const next = () => remaining.at(-1) ?? { text: '', offset: text.length };

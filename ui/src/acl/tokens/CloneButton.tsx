@@ -26,13 +26,13 @@ export function CloneButton({ dc, token }: { dc: string; token: Token }) {
 
   return (
     <>
-      <button type="button" className="button" onClick={() => setDescription(t.cloneOf(tokenName(token)))}>
+      <button type="button" className="button" onClick={() => setDescription(t.formatCloneName(tokenName(token)))}>
         <CopyPlus />
         {t.clone}
       </button>
       {description !== undefined && (
         <Confirm
-          title={t.cloneOf(tokenName(token))}
+          title={t.formatCloneName(tokenName(token))}
           action={t.clone}
           onConfirm={clone}
           onClose={() => setDescription(undefined)}

@@ -7,7 +7,7 @@ import { useLive } from '../../live/useLive';
 import { Link } from '../../routing/Link';
 import { paths } from '../../routing/paths';
 import { useText } from '../messages';
-import { levelsOf, namedResources, singleResources } from '../rules/resources';
+import { listLevels, namedResources, singleResources } from '../rules/resources';
 
 interface MatchingRule {
   Rule: string;
@@ -29,7 +29,7 @@ export function Explain({ dc, accessor }: { dc: string; accessor: string }) {
   const [name, setName] = useState('');
   const [chosen, setAccess] = useState('read');
   const [isAsked, setAsked] = useState(false);
-  const accesses = levelsOf(resource).filter((level) => level !== 'deny');
+  const accesses = listLevels(resource).filter((level) => level !== 'deny');
   const access = accesses.includes(chosen) ? chosen : 'read';
   const hasName = !singleResources.includes(resource);
   return (

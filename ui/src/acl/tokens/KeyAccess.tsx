@@ -21,7 +21,7 @@ export function KeyAccess({ dc, name }: { dc: string; name: string }) {
   const [reply, setReply] = useState<Live<Holder[]>>();
   function ask() {
     setReply({});
-    holdersOf(dc, name).then(
+    fetchHolders(dc, name).then(
       (data) => setReply({ data }),
       (error) => setReply({ error }),
     );
@@ -38,7 +38,7 @@ export function KeyAccess({ dc, name }: { dc: string; name: string }) {
     >
       {reply?.error !== undefined && <ActionError error={reply.error} />}
       {reply?.data && (
-        <Items items={reply.data} keyOf={({ token }) => token.AccessorID} first={10} empty={t.nobodyCanRead}>
+        <Items items={reply.data} getKey={({ token }) => token.AccessorID} first={10} empty={t.nobodyCanRead}>
           {({ token, reason }) => (
             <>
               <Link className="name" to={paths.aclObject(dc, 'tokens', token.AccessorID)}>
@@ -57,7 +57,7 @@ export function KeyAccess({ dc, name }: { dc: string; name: string }) {
  * Sends one request for each group of tokens with the same grants. Service and node identities are ignored, because
  * they have no key rules.
  */
-async function holdersOf(dc: string, name: string): Promise<Holder[]> {
+async function fetchHolders(dc: string, name: string): Promise<Holder[]> {
   const tokens = await requestJson<Token[]>('GET', '/v1/acl/tokens', { query: { dc } });
   const holders: Holder[][] = [];
   for (const alike of groupBy(tokens, (it) => JSON.stringify([it.Policies, it.Roles, it.TemplatedPolicies])).values()) {

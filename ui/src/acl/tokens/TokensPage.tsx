@@ -24,7 +24,7 @@ export function TokensPage({ dc }: { dc: string }) {
     <ListPage
       dc={dc}
       kind={tokens}
-      textsOf={(it) => [...grantNames(it), it.AuthMethod ?? '']}
+      listTexts={(it) => [...grantNames(it), it.AuthMethod ?? '']}
       filters={<Filter label={t.type} value={chosen} onChange={choose} choices={[...names.keys()]} names={names} />}
       isShown={isInGroup && ((it) => Boolean(isInGroup(it)))}
       columns={[
@@ -45,13 +45,13 @@ export function TokensPage({ dc }: { dc: string }) {
 }
 
 /** Tokens without the time come last. */
-function timeColumn(timeOf: (token: Token) => string | undefined) {
-  const orderOf = (token: Token) => Date.parse(timeOf(token) ?? '') || Number.MAX_SAFE_INTEGER;
+function timeColumn(getTime: (token: Token) => string | undefined) {
+  const computeOrder = (token: Token) => Date.parse(getTime(token) ?? '') || Number.MAX_SAFE_INTEGER;
   return {
     width: 160,
-    compare: (a: Token, b: Token) => orderOf(a) - orderOf(b),
+    compare: (a: Token, b: Token) => computeOrder(a) - computeOrder(b),
     cell(token: Token) {
-      const time = timeOf(token);
+      const time = getTime(token);
       return <span className="muted">{time ? formatDate(time) : '–'}</span>;
     },
   };

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { messageOf } from '../../api/ApiError';
+import { formatError } from '../../api/ApiError';
 import { download } from '../../design/download';
 import { toast } from '../../design/Toasts';
 import { writeExport } from '../store/exportFormat';
@@ -23,7 +23,7 @@ export function Actions({ dc, names, onDone }: { dc: string; names: string[]; on
       if (garbled > 0) toast(t.exportGarbled(garbled), 'critical');
       else toast(t.exported(entries.length));
     } catch (error) {
-      toast(t.exportFailed(messageOf(error)), 'critical');
+      toast(t.exportFailed(formatError(error)), 'critical');
     }
     setExporting(false);
   }

@@ -1,6 +1,6 @@
 import { Confirm } from '../../design/Confirm';
 import { commonFolder } from '../store/names';
-import { deletionOf } from '../store/steps';
+import { toDeletion } from '../store/steps';
 import { KeySample } from './KeySample';
 import { useText } from './messages';
 import { useSources } from './useSources';
@@ -22,12 +22,12 @@ export function DeleteDialog({ dc, names, onDone, onClose }: Props) {
   const work = useUndoableWork(dc, 'delete');
   const { entries, notice } = useSources(dc, names, work.failures, true);
   async function confirm() {
-    await work.run(entries.map((entry) => [deletionOf(entry)]));
+    await work.run(entries.map((entry) => [toDeletion(entry)]));
     onDone(commonFolder(names));
   }
   return (
     <Confirm
-      title={t.titleOf(t.delete, names, dc)}
+      title={t.formatTitle(t.delete, names, dc)}
       action={`${t.delete} ${t.keyCount(entries.length)}`}
       isDestructive
       isDisabled={entries.length === 0}

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { messageOf } from '../../api/ApiError';
+import { formatError } from '../../api/ApiError';
 import { Confirm } from '../../design/Confirm';
 import { formatBytes } from '../../i18n/format';
 import { NameField } from '../NameField';
@@ -36,7 +36,7 @@ export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: stri
       // An export contains full key names, so an export of this folder needs no prefix.
       if (prefix === folder && found.every(({ key }) => key.startsWith(folder))) setPrefix('');
     } catch (error) {
-      setFault(t.noExport(messageOf(error)));
+      setFault(t.noExport(formatError(error)));
     }
   }
 

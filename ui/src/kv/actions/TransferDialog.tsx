@@ -3,7 +3,7 @@ import { Confirm } from '../../design/Confirm';
 import { NameField } from '../NameField';
 import { fitsInPath } from '../store/names';
 import { useText } from './messages';
-import { destinationOf, originOf, renamed } from './transfer';
+import { findOrigin, renamed, resolveDestination } from './transfer';
 import { useSources } from './useSources';
 import { useUndoableWork } from './useWork';
 import { useWrites } from './useWrites';
@@ -19,9 +19,9 @@ interface Props {
 export function TransferDialog({ dc, kind, names, onDone, onClose }: Props) {
   const t = useText();
   const isMove = kind === 'move';
-  const origin = useMemo(() => originOf(names), [names]);
+  const origin = useMemo(() => findOrigin(names), [names]);
   const [typed, setTyped] = useState(origin);
-  const destination = destinationOf(origin, typed);
+  const destination = resolveDestination(origin, typed);
   const work = useUndoableWork(dc, kind);
   const { entries, notice } = useSources(dc, names, work.failures, isMove);
   const writes = useMemo(
@@ -40,7 +40,7 @@ export function TransferDialog({ dc, kind, names, onDone, onClose }: Props) {
   }
   return (
     <Confirm
-      title={t.titleOf(t[kind], names, dc)}
+      title={t.formatTitle(t[kind], names, dc)}
       action={`${t[kind]} ${t.keyCount(writes ? count : entries.length)}`}
       isDisabled={count === 0 || !fitsInPath(typed)}
       onConfirm={confirm}

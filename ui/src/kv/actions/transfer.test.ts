@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { destinationOf, originOf, renamed } from './transfer';
+import { findOrigin, renamed, resolveDestination } from './transfer';
 
 test.each([
   [['a/'], ['a/x'], 'b', ['b/x']],
@@ -10,6 +10,6 @@ test.each([
   [['a/'], ['a/', 'a/x'], '', undefined],
 ])('%j with the keys %j, moved to %j, gives %j', (names, keys, typed, expected) => {
   const entries = keys.map((key) => ({ key, value: '', flags: '0', index: 1 }));
-  const origin = originOf(names);
-  expect(renamed(entries, names, destinationOf(origin, typed))?.map(({ key }) => key)).toEqual(expected);
+  const origin = findOrigin(names);
+  expect(renamed(entries, names, resolveDestination(origin, typed))?.map(({ key }) => key)).toEqual(expected);
 });

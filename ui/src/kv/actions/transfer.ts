@@ -1,13 +1,13 @@
 import type { Entry } from '../store/entry';
-import { asFolder, commonFolder, foldersIn, isFolder, lastPartOf } from '../store/names';
+import { asFolder, commonFolder, extractLastPart, foldersIn, isFolder } from '../store/names';
 
 /** The prefix that a copy or move replaces: the name itself if there is only one, or else the common folder. */
-export const originOf = (names: string[]) => (names.length === 1 ? (names[0] ?? '') : commonFolder(names));
+export const findOrigin = (names: string[]) => (names.length === 1 ? (names[0] ?? '') : commonFolder(names));
 
 /** The destination of a folder is always a folder. A key that is copied or moved into a folder keeps its name. */
-export function destinationOf(origin: string, typed: string): string {
+export function resolveDestination(origin: string, typed: string): string {
   if (isFolder(origin)) return asFolder(typed);
-  return isFolder(typed) ? typed + lastPartOf(origin) : typed;
+  return isFolder(typed) ? typed + extractLastPart(origin) : typed;
 }
 
 /**
@@ -16,7 +16,7 @@ export function destinationOf(origin: string, typed: string): string {
  */
 export function renamed(entries: Entry[], names: string[], destination: string) {
   const sources = new Set(names);
-  const origin = originOf(names);
+  const origin = findOrigin(names);
   const pairs = entries.map((source) => ({ source, key: destination + source.key.slice(origin.length) }));
   return pairs.some(({ key }) => key === '' || [key, ...foldersIn(key)].some((name) => sources.has(name)))
     ? undefined

@@ -44,7 +44,7 @@ export function useWork(perform: (steps: Step[]) => AsyncGenerator<Step[]>, onEn
   const bar = progress && (
     <div className="row">
       <progress className="grow" aria-label={t.progress} value={progress.done} max={progress.total} />
-      <span className="small">{t.doneOf(progress.done, progress.total)}</span>
+      <span className="small">{t.formatProgress(progress.done, progress.total)}</span>
       <button type="button" className="button small" onClick={() => stop.current?.abort()}>
         {t.stop}
       </button>

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { type Entry, isSameContent, type NamedContent } from '../store/entry';
 import { readKeys } from '../store/requests';
-import { deletionOf, type Step } from '../store/steps';
+import { type Step, toDeletion } from '../store/steps';
 import { useKeys } from '../useKeys';
 import { KeySample } from './KeySample';
 import { useText } from './messages';
@@ -28,7 +28,7 @@ export function useWrites(dc: string, writes: Write[]) {
     const byKey = new Map(replaced.map((entry) => [entry.key, entry]));
     return chosen.flatMap(({ key, movedFrom, ...after }) => {
       const change = { key, before: byKey.get(key) ?? null, after };
-      if (movedFrom) return [[change, deletionOf(movedFrom)]];
+      if (movedFrom) return [[change, toDeletion(movedFrom)]];
       return change.before && isSameContent(change.before, after) ? [] : [[change]];
     });
   }

@@ -9,7 +9,7 @@ import { formatBytes } from '../../i18n/format';
 import { curl } from '../../snippets/snippets';
 import { useStore } from '../../state/store';
 import { useText } from '../messages';
-import { decodeText, sizeOf } from '../store/bytes';
+import { decodeText, measureDecodedSize } from '../store/bytes';
 import { changesMax, type KeyChange, streamPath, useChanges } from './useChanges';
 
 interface Props {
@@ -60,12 +60,12 @@ function ChangeList({ dc, prefix }: Props) {
         </p>
       </div>
       {changes.length > 0 && (
-        <Table label={t.liveChanges} rows={changes} columns={columns} keyOf={({ index, key }) => `${index}/${key}`} />
+        <Table label={t.liveChanges} rows={changes} columns={columns} getKey={({ index, key }) => `${index}/${key}`} />
       )}
     </>
   );
 }
 
 const Preview = memo(({ value }: { value: string }) => (
-  <span className="mono">{decodeText(value)?.slice(0, previewLength) ?? formatBytes(sizeOf(value))}</span>
+  <span className="mono">{decodeText(value)?.slice(0, previewLength) ?? formatBytes(measureDecodedSize(value))}</span>
 ));

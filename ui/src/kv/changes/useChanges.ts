@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { ApiError, messageOf } from '../../api/ApiError';
+import { ApiError, formatError } from '../../api/ApiError';
 import { request } from '../../api/client';
 import { readEvents, type StreamEvent } from './readEvents';
 
@@ -44,7 +44,7 @@ export function useChanges(dc: string, prefix: string, secret: string) {
         try {
           await read();
         } catch (error) {
-          if (!closed.signal.aborted) setStatus({ error: messageOf(error) });
+          if (!closed.signal.aborted) setStatus({ error: formatError(error) });
           if (error instanceof ApiError && [400, 403, 404].includes(error.status)) return;
         }
         await new Promise((resolve) => setTimeout(resolve, retrySeconds * 1000));

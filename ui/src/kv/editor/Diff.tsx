@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { formatBytes, formatDateWithSeconds } from '../../i18n/format';
-import { decodeText, sizeOf } from '../store/bytes';
+import { decodeText, measureDecodedSize } from '../store/bytes';
 import type { Content } from '../store/entry';
 import { diffLines } from './diffLines';
 import { useText } from './messages';
@@ -55,7 +55,11 @@ function ValueDiff({ before, after }: { before: string; after: string }) {
     return old === undefined || fresh === undefined ? undefined : diffLines(old, fresh);
   }, [before, after]);
   if (!lines)
-    return <p className="notice">{t.binary(`${formatBytes(sizeOf(before))} → ${formatBytes(sizeOf(after))}`)}</p>;
+    return (
+      <p className="notice">
+        {t.binary(`${formatBytes(measureDecodedSize(before))} → ${formatBytes(measureDecodedSize(after))}`)}
+      </p>
+    );
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
     <div className="kv-diff mono" tabIndex={0}>

@@ -13,7 +13,7 @@ import { Readers } from '../../readers/Readers';
 import { useLeaveGuard } from '../../routing/location';
 import { useStore } from '../../state/store';
 import { Actions } from '../actions/Actions';
-import { sizeOf } from '../store/bytes';
+import { measureDecodedSize } from '../store/bytes';
 import { type Content, type Entry, isSameContent } from '../store/entry';
 import { isFolder, isGarbled } from '../store/names';
 import { LockCard } from './LockCard';
@@ -84,7 +84,7 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
           <Properties
             properties={{
               [t.key]: <code>{name}</code>,
-              [t.size]: formatBytes(sizeOf(entry.value)),
+              [t.size]: formatBytes(measureDecodedSize(entry.value)),
               [t.modifyIndex]: entry.index,
               ...(entry.expiresAt && { [t.expires]: formatDateWithSeconds(entry.expiresAt) }),
               ...(entry.session ? { [t.lockIndex]: entry.lockIndex } : { [t.lock]: t.notLocked }),

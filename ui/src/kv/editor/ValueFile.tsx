@@ -3,8 +3,8 @@ import { useRef } from 'react';
 import { download } from '../../design/download';
 import { toast } from '../../design/Toasts';
 import { formatBytes } from '../../i18n/format';
-import { base64Of, bytesOf } from '../store/bytes';
-import { lastPartOf } from '../store/names';
+import { decodeBase64, encodeBase64 } from '../store/bytes';
+import { extractLastPart } from '../store/names';
 import { useText } from './messages';
 
 /** Sixteen times the default of `limits.kv_max_value_size`. The agent applies its own limit. */
@@ -26,7 +26,7 @@ export function ValueFile({
   async function read(chooser: HTMLInputElement) {
     const file = chooser.files?.[0];
     if (file && file.size > fileBytesMax) toast(t.fileTooLarge(formatBytes(fileBytesMax)), 'critical');
-    else if (file) onChange?.(base64Of(new Uint8Array(await file.arrayBuffer())));
+    else if (file) onChange?.(encodeBase64(new Uint8Array(await file.arrayBuffer())));
     chooser.value = '';
   }
   return (
@@ -36,7 +36,9 @@ export function ValueFile({
         className="icon-button"
         title={t.download}
         aria-label={t.download}
-        onClick={() => download(lastPartOf(name), new Blob([bytesOf(value)], { type: 'application/octet-stream' }))}
+        onClick={() =>
+          download(extractLastPart(name), new Blob([decodeBase64(value)], { type: 'application/octet-stream' }))
+        }
       >
         <Download />
       </button>

@@ -5,9 +5,9 @@ import { Empty } from '../../design/Empty';
 import { CodeEditor } from '../../editor/CodeEditor';
 import { languages } from '../../editor/languages';
 import { formatBytes } from '../../i18n/format';
-import { decodeText, encodeText, sizeOf } from '../store/bytes';
+import { decodeText, encodeText, measureDecodedSize } from '../store/bytes';
 import { areValidFlags, type Content, withExpiry } from '../store/entry';
-import { type Format, formatOf, formats, isCheckable, problemOf } from './formats';
+import { detectFormat, type Format, findProblem, formats, isCheckable } from './formats';
 import { useText } from './messages';
 import { ValueFile } from './ValueFile';
 
@@ -31,14 +31,14 @@ export function ValueForm({ name, content, original, isReadOnly, canSave, onChan
   const text = useMemo(() => decodeText(content.value), [content.value]);
   const originalText = useMemo(() => decodeText(original ?? ''), [original]);
   const [chosen, setFormat] = useState<Format>();
-  const format = text === undefined ? 'text' : (chosen ?? formatOf(name, originalText || text));
+  const format = text === undefined ? 'text' : (chosen ?? detectFormat(name, originalText || text));
   const checked = useDeferredValue(text);
-  const problem = useMemo(() => (checked ? problemOf(format, checked) : undefined), [format, checked]);
+  const problem = useMemo(() => (checked ? findProblem(format, checked) : undefined), [format, checked]);
   const isReady = canSave && areValidFlags(content.flags);
   const setValue = (value: string) => onChange({ ...content, value });
 
   function review() {
-    const found = problemOf(format, text ?? '');
+    const found = findProblem(format, text ?? '');
     if (isReady) onReview(found ? t.invalid(format, found.line, found.detail) : '');
   }
 
@@ -57,7 +57,7 @@ export function ValueForm({ name, content, original, isReadOnly, canSave, onChan
       }}
     >
       {text === undefined ? (
-        <Empty icon={Binary} title={t.binary(formatBytes(sizeOf(content.value)))}>
+        <Empty icon={Binary} title={t.binary(formatBytes(measureDecodedSize(content.value)))}>
           {t.binaryAdvice}
         </Empty>
       ) : (

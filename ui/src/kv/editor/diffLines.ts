@@ -14,7 +14,7 @@ const editsMax = 1000;
 
 /** The changed lines with their neighbours, and a gap for each run of other lines. */
 export function diffLines(before: string, after: string): DiffLine[] {
-  const [old, fresh] = [linesOf(before), linesOf(after)];
+  const [old, fresh] = [splitLines(before), splitLines(after)];
   const parts = diffArrays(old, fresh, { maxEditLength: editsMax }) ?? [
     { value: old, removed: true, added: false },
     { value: fresh, removed: false, added: true },
@@ -35,4 +35,4 @@ export function diffLines(before: string, after: string): DiffLine[] {
   });
 }
 
-const linesOf = (text: string) => (text === '' ? [] : text.split('\n'));
+const splitLines = (text: string) => (text === '' ? [] : text.split('\n'));

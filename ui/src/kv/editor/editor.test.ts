@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { diffLines } from './diffLines';
-import { type Format, formatOf, problemOf } from './formats';
+import { detectFormat, type Format, findProblem } from './formats';
 
 test.each<[Format, string, number | undefined]>([
   ['JSON', '{"a": [1]}', undefined],
@@ -20,26 +20,26 @@ test.each<[Format, string, number | undefined]>([
   ['HCL', 'a = 1\n}', 2],
   ['HCL', 'a = 1\n/* b', 2],
 ])('%s %j has a problem in line %s', (format, text, line) => {
-  expect(problemOf(format, text)?.line).toBe(line);
+  expect(findProblem(format, text)?.line).toBe(line);
 });
 
 test('deep nesting is a problem and no exception', () => {
-  expect(problemOf('HCL', `a = ${'['.repeat(60_000)}`)).toBeDefined();
+  expect(findProblem('HCL', `a = ${'['.repeat(60_000)}`)).toBeDefined();
 });
 
 test('the extension decides the format before the text does', () => {
-  expect([formatOf('a.yml', '{}'), formatOf('a', '{}'), formatOf('a', '[section]'), formatOf('a', 'a: 1\n')]).toEqual([
-    'YAML',
-    'JSON',
-    'text',
-    'YAML',
-  ]);
+  expect([
+    detectFormat('a.yml', '{}'),
+    detectFormat('a', '{}'),
+    detectFormat('a', '[section]'),
+    detectFormat('a', 'a: 1\n'),
+  ]).toEqual(['YAML', 'JSON', 'text', 'YAML']);
 });
 
 // https://github.com/hashicorp/consul/issues/5121, https://github.com/alibaba/nacos/issues/936
 test('YAML is recognised after comments, and properties are not taken for it', () => {
-  expect(formatOf('config/app/data', '# c\n\nserver:\n  port: 1')).toBe('YAML');
-  expect(formatOf('config/app/data', '# c\nurl=jdbc:mysql://db:3306/db?a=b\n')).toBe('text');
+  expect(detectFormat('config/app/data', '# c\n\nserver:\n  port: 1')).toBe('YAML');
+  expect(detectFormat('config/app/data', '# c\nurl=jdbc:mysql://db:3306/db?a=b\n')).toBe('text');
 });
 
 test('a diff has the changed lines, three around them, and one gap for the others', () => {
@@ -50,5 +50,5 @@ test('a diff has the changed lines, three around them, and one gap for the other
 });
 
 test('JSON with a byte order mark is valid', () => {
-  expect(problemOf('JSON', '\uFEFF{}')).toBeUndefined();
+  expect(findProblem('JSON', '\uFEFF{}')).toBeUndefined();
 });

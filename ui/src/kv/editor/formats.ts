@@ -1,6 +1,6 @@
 import { jsonLanguage } from '@codemirror/lang-json';
 import { type Alias, type Document, isAlias, parseAllDocuments, visit } from 'yaml';
-import { messageOf } from '../../api/ApiError';
+import { formatError } from '../../api/ApiError';
 import { unexpectedInHcl } from './hcl';
 
 export const formats = ['text', 'JSON', 'YAML', 'HCL'] as const;
@@ -13,7 +13,7 @@ export interface Problem {
 }
 
 /** Detects the format from the key's extension, or else from the start of the value. */
-export function formatOf(key: string, text: string): Format {
+export function detectFormat(key: string, text: string): Format {
   if (/\.json$/i.test(key)) return 'JSON';
   if (/\.ya?ml$/i.test(key)) return 'YAML';
   if (/\.(hcl|tf|tfvars|nomad)$/i.test(key)) return 'HCL';
@@ -28,7 +28,7 @@ const checkedLengthMax = 64 * 1024;
 export const isCheckable = (format: Format, text: string) =>
   format === 'JSON' || (format !== 'text' && text.length <= checkedLengthMax);
 
-export function problemOf(format: Format, value: string): Problem | undefined {
+export function findProblem(format: Format, value: string): Problem | undefined {
   // Editors on Windows write a byte order mark, which parsers may ignore (RFC 8259, section 8.1).
   const text = value.replace(/^\uFEFF/, '');
   if (!isCheckable(format, text)) return undefined;
@@ -46,7 +46,7 @@ export function problemOf(format: Format, value: string): Problem | undefined {
     const [alias] = documents.flatMap(unresolvedAliases);
     return alias && at(alias.range?.[0] ?? 0, `Unresolved alias *${alias.source}`);
   } catch (error) {
-    return at(format === 'JSON' ? jsonErrorOffset(text) : 0, messageOf(error).replace(/ in JSON at .*/, ''));
+    return at(format === 'JSON' ? jsonErrorOffset(text) : 0, formatError(error).replace(/ in JSON at .*/, ''));
   }
 }
 

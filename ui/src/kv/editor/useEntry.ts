@@ -1,12 +1,12 @@
 import { useCallback, useMemo, useState } from 'react';
-import { failureOf } from '../../api/ApiError';
+import { classifyFailure } from '../../api/ApiError';
 import type { Live } from '../../live/follow';
 import { useLive } from '../../live/useLive';
 import { useResponse } from '../../live/useResponse';
 import { useStore } from '../../state/store';
 import { lastChange } from '../actions/lastChange';
 import type { Entry } from '../store/entry';
-import { apiPathOf, fitsInPath } from '../store/names';
+import { buildApiPath, fitsInPath } from '../store/names';
 import { readKey, readKeyStale } from '../store/requests';
 
 /**
@@ -16,7 +16,7 @@ import { readKey, readKeyStale } from '../store/requests';
  */
 export function useEntry(dc: string, key: string): [Live<Entry>, (entry: Entry | null) => void] {
   const hasPath = fitsInPath(key);
-  const watched = useLive(apiPathOf(hasPath ? key : ''), { dc, keys: !hasPath });
+  const watched = useLive(buildApiPath(hasPath ? key : ''), { dc, keys: !hasPath });
   const change = useStore(lastChange);
   const read = watched.isStale && hasPath ? readKeyStale : readKey;
   const reply = useResponse(
@@ -26,7 +26,7 @@ export function useEntry(dc: string, key: string): [Live<Entry>, (entry: Entry |
   const [known, setKnown] = useState<{ data: Entry | null; replaces: Live<Entry> }>();
   const shown = known?.replaces === reply ? known : reply;
   return [
-    failureOf(reply.error) === 'denied' ? { error: reply.error } : shown,
+    classifyFailure(reply.error) === 'denied' ? { error: reply.error } : shown,
     (data) => setKnown({ data, replaces: reply }),
   ];
 }

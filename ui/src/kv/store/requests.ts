@@ -2,7 +2,7 @@ import { ApiError } from '../../api/ApiError';
 import { request } from '../../api/client';
 import type { Query } from '../../api/url';
 import { type Entry, parseWithFlags, stringifyWithFlags } from './entry';
-import { apiPathOf, fitsInPath, isFolder } from './names';
+import { buildApiPath, fitsInPath, isFolder } from './names';
 import { operationsMax } from './steps';
 
 interface ApiEntry {
@@ -47,7 +47,7 @@ export async function transact(dc: string, operations: object[]): Promise<Entry[
   const body = stringifyWithFlags(operations.map((KV) => ({ KV })));
   const response = await request('PUT', '/v1/txn', { query: { dc }, body, accept: [409] });
   const reply: { Results?: { KV: ApiEntry }[]; Errors?: { What: string }[] } = parseWithFlags(await response.text());
-  if (response.ok) return (reply.Results ?? []).map(({ KV }) => entryOf(KV));
+  if (response.ok) return (reply.Results ?? []).map(({ KV }) => toEntry(KV));
   const reason = reply.Errors?.[0]?.What ?? '';
   if (reason.startsWith('failed ')) throw new Conflict(reason);
   throw new ApiError(reason.startsWith('Permission denied') ? 403 : 409, reason);
@@ -63,11 +63,11 @@ async function read(dc: string, name: string, recurse: boolean): Promise<Entry[]
 export const readKeyStale = async (dc: string, key: string) => (await get(key, { dc, stale: true }))[0] ?? null;
 
 async function get(name: string, query: Query): Promise<Entry[]> {
-  const response = await request('GET', apiPathOf(name), { query, accept: [404] });
-  return response.ok ? parseWithFlags(await response.text()).map(entryOf) : [];
+  const response = await request('GET', buildApiPath(name), { query, accept: [404] });
+  return response.ok ? parseWithFlags(await response.text()).map(toEntry) : [];
 }
 
-const entryOf = (entry: ApiEntry): Entry => ({
+const toEntry = (entry: ApiEntry): Entry => ({
   key: entry.Key,
   value: entry.Value ?? '',
   flags: entry.Flags,

@@ -15,9 +15,9 @@ export const operationsMax = 128;
 /** Below the default of `limits.txn_max_req_len`, 512 KiB. */
 export const transactionBytesMax = 500_000;
 
-export const deletionOf = (entry: Entry): Change => ({ key: entry.key, before: entry, after: null });
+export const toDeletion = (entry: Entry): Change => ({ key: entry.key, before: entry, after: null });
 
-export function operationsOf({ key: Key, before, after }: Change): object[] {
+export function buildOperations({ key: Key, before, after }: Change): object[] {
   const Index = before?.index ?? 0;
   const expiry = after?.ttl ? { TTL: after.ttl } : { ExpiresAt: after?.expiresAt };
   if (after) return [{ Verb: 'cas', Key, Index, Value: after.value, Flags: after.flags, ...expiry }];
@@ -26,18 +26,18 @@ export function operationsOf({ key: Key, before, after }: Change): object[] {
 }
 
 /** An upper bound: a key is named twice at most, with up to six bytes for a character. */
-export const encodedSizeOf = (changes: Change[]) =>
+export const estimateEncodedSize = (changes: Change[]) =>
   changes.reduce((sum, { key, after }) => sum + 200 + 12 * key.length + (after?.value.length ?? 0), 0);
 
 /** Groups steps into transactions within the API's limits. A step that exceeds them is alone in its group. */
-export function* batchesOf(steps: Step[]): Generator<Step[]> {
+export function* splitIntoBatches(steps: Step[]): Generator<Step[]> {
   let batch: Step[] = [];
   let operations = 0;
   let bytes = 0;
   const keys = new Set<string>();
   for (const step of steps) {
-    const count = step.flatMap(operationsOf).length;
-    const size = encodedSizeOf(step);
+    const count = step.flatMap(buildOperations).length;
+    const size = estimateEncodedSize(step);
     // The undo of two attempts can name a key twice, and the second step depends on the result of the first.
     const repeatsKey = step.some(({ key }) => keys.has(key));
     if (batch.length > 0 && (repeatsKey || operations + count > operationsMax || bytes + size > transactionBytesMax)) {
@@ -57,7 +57,7 @@ export function* batchesOf(steps: Step[]): Generator<Step[]> {
 const unknownIndex = 0;
 
 /** The step that undoes an applied one, given the indexes at which its keys were written. */
-export const inverseOf = (step: Step, indexes: Map<string, number>): Step =>
+export const invertStep = (step: Step, indexes: Map<string, number>): Step =>
   step.toReversed().map(({ key, before, after }) => ({
     key,
     before: after && {
@@ -75,7 +75,7 @@ export const inverseOf = (step: Step, indexes: Map<string, number>): Step =>
  * Returns the changes of an undo step that are still needed, given the stored entries. A write whose response was lost
  * may or may not have been applied.
  */
-export function remainderOf(undo: Step, stored: Map<string, Entry>): Step {
+export function computeRemainder(undo: Step, stored: Map<string, Entry>): Step {
   function holds(key: string, content: Content | null) {
     const now = stored.get(key);
     return now && content ? isResultOfWrite(now, content) : !now && !content;

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { base64Of, bytesOf, decodeText, encodeText } from './bytes';
+import { decodeBase64, decodeText, encodeBase64, encodeText } from './bytes';
 import { stringifyWithFlags } from './entry';
 import { readExport, writeExport } from './exportFormat';
 import { commonFolder, fitsInPath, outermost } from './names';
-import { batchesOf, deletionOf, inverseOf, operationsOf, remainderOf, type Step } from './steps';
+import { buildOperations, computeRemainder, invertStep, type Step, splitIntoBatches, toDeletion } from './steps';
 
 function move(key: string, value: string): Step {
   const entry = { key, value, flags: '7', index: 5 };
-  return [{ key: `to/${key}`, before: null, after: entry }, deletionOf(entry)];
+  return [{ key: `to/${key}`, before: null, after: entry }, toDeletion(entry)];
 }
 
 test('text keeps its byte order mark and line ends, and other bytes are not taken for text', () => {
   expect(decodeText(encodeText('\uFEFF键\r\n😀\r'))).toBe('\uFEFF键\r\n😀\r');
   expect(decodeText('/w==')).toBeUndefined();
   const bytes = new Uint8Array(20_000).map((_, n) => n % 251);
-  expect(bytesOf(base64Of(bytes))).toEqual(bytes);
+  expect(decodeBase64(encodeBase64(bytes))).toEqual(bytes);
 });
 
 test('an export keeps 64 bits of flags, and keys that look like flags', () => {
@@ -46,16 +46,16 @@ test('a selection has each key once, and a folder that contains all of it', () =
 
 test.each([0, 40_000])('moves of values of %i bytes fit the limits of a transaction and are not split', (size) => {
   const steps = Array.from({ length: 100 }, (_, n) => move(`键${n}`, 'A'.repeat(size)));
-  const batches = [...batchesOf(steps)];
+  const batches = [...splitIntoBatches(steps)];
   expect(batches.flat()).toEqual(steps);
-  for (const operations of batches.map((batch) => batch.flat().flatMap(operationsOf))) {
+  for (const operations of batches.map((batch) => batch.flat().flatMap(buildOperations))) {
     expect(operations.length).toBeLessThanOrEqual(128);
     expect(Buffer.byteLength(stringifyWithFlags(operations))).toBeLessThan(512 * 1024);
   }
 });
 
 test('the undo of a move writes first, and deletes only what the move wrote', () => {
-  expect(inverseOf(move('a', 'eA=='), new Map([['to/a', 9]])).flatMap(operationsOf)).toEqual([
+  expect(invertStep(move('a', 'eA=='), new Map([['to/a', 9]])).flatMap(buildOperations)).toEqual([
     { Verb: 'cas', Key: 'a', Index: 0, Value: 'eA==', Flags: '7' },
     { Verb: 'check-index', Key: 'to/a', Index: 9 },
     { Verb: 'delete-cas', Key: 'to/a', Index: 9 },
@@ -63,11 +63,11 @@ test('the undo of a move writes first, and deletes only what the move wrote', ()
 });
 
 test('the undo of an unconfirmed move adopts only the value that the move wrote', () => {
-  const undo = inverseOf(move('a', 'eA=='), new Map());
+  const undo = invertStep(move('a', 'eA=='), new Map());
   const given = (key: string, value: string) =>
-    remainderOf(undo, new Map([[key, { key, value, flags: '7', index: 9 }]]));
+    computeRemainder(undo, new Map([[key, { key, value, flags: '7', index: 9 }]]));
   expect(given('a', 'eA==')).toEqual([]);
   expect(given('to/a', 'eA==')[1]?.before?.index).toBe(9);
   expect(given('to/a', 'eQ==')).toEqual(undo);
-  expect(remainderOf(undo, new Map())).toEqual(undo);
+  expect(computeRemainder(undo, new Map())).toEqual(undo);
 });

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useState } from 'react';
 import { useText } from '../messages';
-import { parentOf } from '../store/names';
+import { findParent } from '../store/names';
 import type { Row } from './rows';
 import { TreeRow } from './TreeRow';
 import type { NameSet } from './useNameSet';
@@ -48,7 +48,7 @@ export function Tree({ rows, current, open, selected, onShow }: Props) {
       End: () => move(rows.length),
       Home: () => move(-rows.length),
       ArrowRight: () => (isOpen ? move(1) : row.count && open.toggle(row.name)),
-      ArrowLeft: () => (isOpen ? open.toggle(row.name) : row.depth > 0 && setActiveName(parentOf(row.name))),
+      ArrowLeft: () => (isOpen ? open.toggle(row.name) : row.depth > 0 && setActiveName(findParent(row.name))),
       Enter: () => onShow(row.name),
       ' ': () => selected.toggle(row.name),
       Escape: selected.clear,

@@ -27,7 +27,7 @@ export function ValueSearch({ dc, text, onClose }: { dc: string; text: string; o
       {found.data?.length === rowsMax && <p className="notice">{t.onlyFirst}</p>}
       <Loaded live={found}>
         {(entries) => (
-          <Items items={entries} keyOf={({ Key }) => Key} first={30} empty={t.noValue}>
+          <Items items={entries} getKey={({ Key }) => Key} first={30} empty={t.noValue}>
             {({ Key }) => (
               <button type="button" className="mono" onClick={() => open(Key)}>
                 {Key}

@@ -52,7 +52,7 @@ export default function EntriesPage({ dc }: { dc: string }) {
         {(entries) => (
           <div className="mesh-entries">
             <Card title={t.name} aside={name && <Link to={meshPath(dc, 'entries', { kind })}>{t.create}</Link>}>
-              <Items items={entries.map(nameOfEntry)} keyOf={String} first={50} empty={t.empty}>
+              <Items items={entries.map(nameOfEntry)} getKey={String} first={50} empty={t.empty}>
                 {(name) => (
                   <Link className="name" to={meshPath(dc, 'entries', { kind, name })}>
                     {name}

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Interruption, messageOf } from '../../api/ApiError';
+import { formatError, Interruption } from '../../api/ApiError';
 import { requestJson } from '../../api/client';
 import { path } from '../../api/url';
 import { Card } from '../../design/Card';
@@ -62,7 +62,7 @@ function parseEntry(text: string): { parsed?: ConfigEntry; problem?: string } {
   try {
     return { parsed: JSON.parse(text) };
   } catch (error) {
-    return { problem: messageOf(error) };
+    return { problem: formatError(error) };
   }
 }
 

@@ -1,5 +1,5 @@
 import { formatDate } from '../../i18n/format';
-import { rateOf } from '../traffic';
+import { getRate } from '../traffic';
 import { type MeshEdge, nameOfEdge, useTopology } from '../useTopology';
 import type { Intention } from './intention';
 import { useText } from './messages';
@@ -7,16 +7,16 @@ import { decidedBy } from './usage';
 
 const shownMax = 8;
 
-const allowedRateOf = (edge: MeshEdge) => rateOf(edge) - (edge.Traffic?.DeniedRate ?? 0);
+const computeAllowedRate = (edge: MeshEdge) => getRate(edge) - (edge.Traffic?.DeniedRate ?? 0);
 
 /** Warns about currently allowed calls that are affected by adding a deny intention or deleting an allow intention. */
 export function Affected({ dc, intention }: { dc: string; intention: Intention }) {
   const t = useText();
   const edges = decidedBy(intention, useTopology(dc).data?.Edges ?? [])
     .filter(({ Declared, Traffic, Action }) => (Declared || Traffic) && Action !== 'deny')
-    .sort((a, b) => allowedRateOf(b) - allowedRateOf(a));
+    .sort((a, b) => computeAllowedRate(b) - computeAllowedRate(a));
   function describe(edge: MeshEdge) {
-    const [rate, last] = [allowedRateOf(edge), edge.Traffic?.Allowed?.Last];
+    const [rate, last] = [computeAllowedRate(edge), edge.Traffic?.Allowed?.Last];
     if (rate > 0)
       return (intention.Action === 'deny' ? t.refuses : t.allows)(t.requests(rate, edge.Source, edge.Destination));
     return last ? t.coversIdle(nameOfEdge(edge), formatDate(last)) : t.covers(nameOfEdge(edge));

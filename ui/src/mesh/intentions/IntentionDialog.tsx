@@ -7,7 +7,7 @@ import { refresh } from '../../live/queries';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
 import { Affected } from './Affected';
-import { endsOf, exactIntention, type Intention } from './intention';
+import { exactIntention, getEnds, type Intention } from './intention';
 import { useText } from './messages';
 
 interface Props {
@@ -28,7 +28,7 @@ export function IntentionDialog({ dc, title, initial, onClose }: Props) {
   const end = { dc, required: true, readOnly: initial.SourceName !== '' };
 
   async function save() {
-    const query = { dc, ...endsOf(draft) };
+    const query = { dc, ...getEnds(draft) };
     const stored = await request('GET', exactIntention, { query, accept: [404] });
     if (stored.ok && !(await stored.json()).Action) throw new Interruption(t.hasPermissions);
     await request('PUT', exactIntention, { query, json: { Action: draft.Action, Description: draft.Description } });

@@ -15,10 +15,10 @@ import { useText as useMeshText } from '../messages';
 import { type Hits, useTopology } from '../useTopology';
 import { Affected } from './Affected';
 import { IntentionDialog } from './IntentionDialog';
-import { endsOf, entryPathOf, exactIntention, type Intention, isLocal, nameOfIntention } from './intention';
+import { buildEntryPath, exactIntention, getEnds, type Intention, isLocal, nameOfIntention } from './intention';
 import { Matrix } from './Matrix';
 import { useText } from './messages';
-import { hitsOf } from './usage';
+import { countHits } from './usage';
 
 const blank: Intention = { SourceName: '', DestinationName: '', Action: 'allow' };
 
@@ -62,7 +62,7 @@ export function IntentionsPage({ dc }: { dc: string }) {
 export function IntentionList({ dc, intentions, edges, search }: ComponentProps<typeof Matrix>) {
   const t = { ...useMeshText(), ...useText() };
   const hits = (format: (hits: Hits) => string) => (intention: Intention) => {
-    const found = hitsOf(intention, edges);
+    const found = countHits(intention, edges);
     return found && format(found);
   };
   const columns: Column<Intention>[] = [
@@ -78,18 +78,18 @@ export function IntentionList({ dc, intentions, edges, search }: ComponentProps<
     { id: 'actions', title: t.actions, width: 150, cell: (it) => <RowActions dc={dc} intention={it} /> },
   ];
   const rows = intentions.filter((it) => nameOfIntention(it).includes(search));
-  return <Table label={t.intentions} rows={rows} columns={columns} keyOf={nameOfIntention} />;
+  return <Table label={t.intentions} rows={rows} columns={columns} getKey={nameOfIntention} />;
 }
 
 function RowActions({ dc, intention }: { dc: string; intention: Intention }) {
   const t = useText();
   const [open, setOpen] = useState<'edit' | 'remove'>();
   const close = () => setOpen(undefined);
-  const remove = () => request('DELETE', exactIntention, { query: { dc, ...endsOf(intention) } });
+  const remove = () => request('DELETE', exactIntention, { query: { dc, ...getEnds(intention) } });
   const name = nameOfIntention(intention);
   if (!intention.Action || !isLocal(intention))
     return (
-      <Link className="button small" to={entryPathOf(dc, intention)}>
+      <Link className="button small" to={buildEntryPath(dc, intention)}>
         {t.edit}
       </Link>
     );

@@ -5,7 +5,7 @@ import { Decision } from '../Decision';
 import { useText as useMeshText } from '../messages';
 import { type MeshEdge, nameOfEdge } from '../useTopology';
 import { IntentionDialog } from './IntentionDialog';
-import { entryPathOf, type Intention, isLocal, nameOfIntention } from './intention';
+import { buildEntryPath, type Intention, isLocal, nameOfIntention } from './intention';
 import { useText } from './messages';
 
 /** More rows or columns would be unreadable. The user can search for the other services. */
@@ -41,7 +41,7 @@ export function Matrix({ dc, intentions, edges, search }: Props) {
     const own = stored.get(name);
     if (own && !own.Action)
       return (
-        <Link to={entryPathOf(dc, own)}>
+        <Link to={buildEntryPath(dc, own)}>
           <Decision action="conditional" />
         </Link>
       );

@@ -14,10 +14,10 @@ export const exactIntention = '/v1/connect/intentions/exact';
 
 export const isLocal = (intention: Intention) => !intention.SourcePeer && !intention.SourceSamenessGroup;
 
-export const entryPathOf = (dc: string, intention: Intention) =>
+export const buildEntryPath = (dc: string, intention: Intention) =>
   meshPath(dc, 'entries', { kind: 'service-intentions', name: intention.DestinationName });
 
-export const endsOf = (intention: Intention) => ({
+export const getEnds = (intention: Intention) => ({
   source: intention.SourceName,
   destination: intention.DestinationName,
 });

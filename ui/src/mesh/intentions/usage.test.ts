@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { MeshEdge } from '../useTopology';
-import { decidedBy, hitsOf } from './usage';
+import { countHits, decidedBy } from './usage';
 
-const edgeOf = (Source: string, Intention: MeshEdge['Intention'], Count: number): MeshEdge => ({
+const buildEdge = (Source: string, Intention: MeshEdge['Intention'], Count: number): MeshEdge => ({
   Source,
   Destination: 'api',
   Declared: true,
@@ -18,7 +18,11 @@ const edgeOf = (Source: string, Intention: MeshEdge['Intention'], Count: number)
   },
 });
 
-const edges = [edgeOf('web', ['web', 'api'], 1), edgeOf('cart', ['cart', '*'], 4), edgeOf('job', undefined, 2)];
+const edges = [
+  buildEdge('web', ['web', 'api'], 1),
+  buildEdge('cart', ['cart', '*'], 4),
+  buildEdge('job', undefined, 2),
+];
 
 test.each([
   ['web', 'api', ['web']],
@@ -32,7 +36,7 @@ test.each([
 
 test('hits are the calls of the own cluster with the decision of the intention', () => {
   const ends = { SourceName: '*', DestinationName: 'api' };
-  expect(hitsOf({ ...ends, Action: 'allow' }, edges)).toEqual({ Count: 6, Last: '2004' });
-  expect(hitsOf({ ...ends, Action: 'deny' }, edges)).toBeUndefined();
-  expect(hitsOf({ ...ends, SourcePeer: 'east' }, edges)).toBeUndefined();
+  expect(countHits({ ...ends, Action: 'allow' }, edges)).toEqual({ Count: 6, Last: '2004' });
+  expect(countHits({ ...ends, Action: 'deny' }, edges)).toBeUndefined();
+  expect(countHits({ ...ends, SourcePeer: 'east' }, edges)).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import type { Hits, MeshEdge } from '../useTopology';
 import { type Intention, isLocal } from './intention';
 
 /** An exact name takes precedence over `*`, and an exact destination over an exact source. */
-const rankOf = (source: string, destination: string) => Number(source !== '*') + 2 * Number(destination !== '*');
+const computeRank = (source: string, destination: string) => Number(source !== '*') + 2 * Number(destination !== '*');
 
 /** The edges that an intention decides, or would decide if it were saved. */
 export const decidedBy = ({ SourceName, DestinationName }: Intention, edges: MeshEdge[]) =>
@@ -11,11 +11,11 @@ export const decidedBy = ({ SourceName, DestinationName }: Intention, edges: Mes
     ({ Source, Destination, Intention: deciding }) =>
       ['*', Source].includes(SourceName) &&
       ['*', Destination].includes(DestinationName) &&
-      (!deciding || rankOf(...deciding) <= rankOf(SourceName, DestinationName)),
+      (!deciding || computeRank(...deciding) <= computeRank(SourceName, DestinationName)),
   );
 
 /** Counts the calls that the intention allowed or denied. Returns undefined if there are none. */
-export function hitsOf(intention: Intention, edges: MeshEdge[]): Hits | undefined {
+export function countHits(intention: Intention, edges: MeshEdge[]): Hits | undefined {
   const hits = decidedBy(intention, isLocal(intention) ? edges : [])
     .flatMap(({ Traffic }) => [
       intention.Action !== 'deny' && Traffic?.Allowed,

@@ -100,7 +100,7 @@ function Expiries({ sidecars }: { sidecars: ProxyStatus[] }) {
     .sort((a, b) => a.left - b.left);
   return (
     <Card title={t.expiries} aside={t.expiriesLegend}>
-      <Items items={leaves} keyOf={({ at }) => String(at)} first={10} empty={t.empty}>
+      <Items items={leaves} getKey={({ at }) => String(at)} first={10} empty={t.empty}>
         {({ ID, Node, ValidBefore, left }) => (
           <label className="mesh-expiry">
             <span>

@@ -31,14 +31,14 @@ export const proxiesPath = '/v1/praetor/mesh/proxies';
 
 export const useProxies = (dc: string) => useLive<ProxyStatus[]>(proxiesPath, { dc }, 2);
 
-const rankOf = ({ State }: ProxyStatus) => Object.keys(tones).indexOf(State);
+const computeRank = ({ State }: ProxyStatus) => Object.keys(tones).indexOf(State);
 
 export function ProxyList({ dc, proxies, empty }: { dc: string; proxies: ProxyStatus[]; empty: string }) {
   const t = useText();
   // A restarting proxy may have two streams, so its ID is not a unique key.
-  const sorted = [...proxies.toSorted((a, b) => rankOf(a) - rankOf(b)).entries()];
+  const sorted = [...proxies.toSorted((a, b) => computeRank(a) - computeRank(b)).entries()];
   return (
-    <Items items={sorted} keyOf={([at]) => String(at)} first={30} empty={empty}>
+    <Items items={sorted} getKey={([at]) => String(at)} first={30} empty={empty}>
       {([, proxy]) => (
         <div className="stack tight">
           <div className="row">

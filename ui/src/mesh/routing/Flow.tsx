@@ -25,7 +25,7 @@ export function Flow({ chain }: { chain: Chain }) {
   const routes = chain.Nodes[chain.StartNode]?.Routes ?? [{ Definition: {}, NextNode: chain.StartNode }];
   // The last route is the default one, which the server adds.
   const matches = routes.slice(0, -1).map(({ Definition }) => Definition.Match?.HTTP);
-  function requestsOf(route: number) {
+  function renderRequests(route: number) {
     if (route === matches.length) return <span className="name">{route === 0 ? t.all : t.others}</span>;
     return (
       <>
@@ -35,10 +35,10 @@ export function Flow({ chain }: { chain: Chain }) {
     );
   }
   const rows = routes.flatMap(({ NextNode }, route) =>
-    destinationsOf(chain, NextNode).map((it, at) => ({
+    listDestinations(chain, NextNode).map((it, at) => ({
       ...it,
       key: `${route} ${at}`,
-      requests: at === 0 && requestsOf(route),
+      requests: at === 0 && renderRequests(route),
     })),
   );
   return (
@@ -61,9 +61,9 @@ export function Flow({ chain }: { chain: Chain }) {
 }
 
 /** The targets that follow a node. A failover target has no percentage. The servers have merged nested splitters. */
-function destinationsOf(chain: Chain, node: string, percent = 100): { id: string; percent?: number }[] {
+function listDestinations(chain: Chain, node: string, percent = 100): { id: string; percent?: number }[] {
   const { Splits = [], Resolver } = chain.Nodes[node] ?? {};
-  if (!Resolver) return Splits.flatMap(({ Weight = 0, NextNode }) => destinationsOf(chain, NextNode, Weight));
+  if (!Resolver) return Splits.flatMap(({ Weight = 0, NextNode }) => listDestinations(chain, NextNode, Weight));
   return [{ id: Resolver.Target, percent }, ...(Resolver.Failover?.Targets ?? []).map((id) => ({ id }))];
 }
 

@@ -12,14 +12,14 @@ export const filled = (percent: number) => ({ '--share': `${percent}%` }) as CSS
 export function InstanceShares({ branches }: { branches: Branch[] }) {
   const t = useText();
   const shares = instanceShares(branches).sort(
-    (a, b) => Number(b.branches.length > 1) - Number(a.branches.length > 1) || rankOf(a) - rankOf(b),
+    (a, b) => Number(b.branches.length > 1) - Number(a.branches.length > 1) || computeRank(a) - computeRank(b),
   );
   // A canary is the smallest destination, and must not disappear behind a hundred other instances.
-  function rankOf({ branches: names }: { branches: string[] }) {
+  function computeRank({ branches: names }: { branches: string[] }) {
     return branches.find(({ name }) => name === names[0])?.endpoints.length ?? Number.MAX_SAFE_INTEGER;
   }
   return (
-    <Items items={shares} keyOf={keyOfEndpoint} first={6} empty={t.noInstance}>
+    <Items items={shares} getKey={keyOfEndpoint} first={6} empty={t.noInstance}>
       {({ id, node, percent, branches: names }) => (
         <div className="mesh-share">
           <span>

@@ -36,7 +36,7 @@ export function RoutingPage({ dc }: { dc: string }) {
             <Card title={t.routed}>
               <Items
                 items={distinct([...routers, ...splitters, ...resolvers].map(nameOfEntry))}
-                keyOf={String}
+                getKey={String}
                 first={50}
                 empty={t.none}
               >

@@ -8,17 +8,17 @@ import { type Branch, type Endpoint, shifted } from './shares';
 import {
   editableSplitter,
   isPassedOn,
+  listTargets,
   type Routing,
   type Split,
   type Splitter,
   storedSplitter,
-  targetOf,
-  targetsOf,
+  toTarget,
 } from './splitter';
 import { nameOfTarget, useEndpoints } from './useTargetHealth';
 
 export function ShiftTraffic({ dc, routing }: { dc: string; routing: Routing }) {
-  const targets = targetsOf(routing);
+  const targets = listTargets(routing);
   const live = useEndpoints(dc, targets);
   // Just after a subset was added, the previous response lacks its instances.
   const isComplete = targets.every((target) => live.data?.has(nameOfTarget(target)));
@@ -33,16 +33,16 @@ function Editor({ dc, routing, endpoints }: { dc: string; routing: Routing; endp
   const t = useText();
   const [draft, setDraft] = useState<{ base?: Splitter; edited: Splitter }>();
   const [isReviewing, setReviewing] = useState(false);
-  const nameOf = (split: Partial<Split>) => nameOfTarget(targetOf(routing, split));
-  const endpointsOf = (split: Partial<Split>) => endpoints.get(nameOf(split)) ?? [];
-  const { base, edited } = draft ?? { base: storedSplitter(routing), edited: editableSplitter(routing, endpointsOf) };
+  const formatName = (split: Partial<Split>) => nameOfTarget(toTarget(routing, split));
+  const findEndpoints = (split: Partial<Split>) => endpoints.get(formatName(split)) ?? [];
+  const { base, edited } = draft ?? { base: storedSplitter(routing), edited: editableSplitter(routing, findEndpoints) };
   const branches = edited.Splits.map(
     (split): Branch => ({
-      name: nameOf(split),
+      name: formatName(split),
       percent: split.Weight,
       endpoints: isPassedOn(routing, split)
-        ? [{ id: t.passedOn(nameOf(split)), node: '', weight: 1 }]
-        : endpointsOf(split),
+        ? [{ id: t.passedOn(formatName(split)), node: '', weight: 1 }]
+        : findEndpoints(split),
     }),
   );
 

@@ -40,13 +40,13 @@ export interface InstanceShare extends Endpoint {
 
 export const keyOfEndpoint = ({ node, id }: Endpoint) => `${node}/${id}`;
 
-const weightOf = (endpoints: Endpoint[]) => sum(endpoints.map(({ weight }) => weight));
+const sumWeights = (endpoints: Endpoint[]) => sum(endpoints.map(({ weight }) => weight));
 
 /** The percentage of the splitter's requests that each instance receives. */
 export function instanceShares(branches: Branch[]): InstanceShare[] {
   const shares = new Map<string, InstanceShare>();
   for (const { name, percent, endpoints } of branches) {
-    const all = weightOf(endpoints);
+    const all = sumWeights(endpoints);
     for (const endpoint of endpoints) {
       const share = shares.get(keyOfEndpoint(endpoint)) ?? { ...endpoint, percent: 0, branches: [] };
       share.percent += (percent * endpoint.weight) / all;
@@ -68,6 +68,6 @@ export function firstPercentages(
 ): [string, number][] {
   const covered = new Set(subsets.flatMap(([, endpoints]) => endpoints.map(keyOfEndpoint)));
   if (whole.some((it) => !covered.has(keyOfEndpoint(it)))) return [['', 100]];
-  const percentages = shifted([0, ...subsets.map(([, endpoints]) => weightOf(endpoints))], 0, 0).slice(1);
+  const percentages = shifted([0, ...subsets.map(([, endpoints]) => sumWeights(endpoints))], 0, 0).slice(1);
   return subsets.map(([name], at) => [name, percentages[at] ?? 0]);
 }

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import { requestJson } from '../../api/client';
 import { path } from '../../api/url';
 import type { Instance } from '../../catalog/types';
-import { stateOf } from '../../health/health';
+import { computeState } from '../../health/health';
 import { useLive } from '../../live/useLive';
 import { useNow } from '../../live/useNow';
 import { useResponse } from '../../live/useResponse';
@@ -24,22 +24,22 @@ const pollSeconds = 5;
 /** The agent limits the weights that it sends to proxies. */
 const weightMax = 128;
 
-const pathOf = ({ Service }: ChainTarget) => path`/v1/health/connect/${Service}`;
+const buildPath = ({ Service }: ChainTarget) => path`/v1/health/connect/${Service}`;
 
-function queryOf(dc: string, { Datacenter = dc, Peer, Subset = {} }: ChainTarget) {
+function buildQuery(dc: string, { Datacenter = dc, Peer, Subset = {} }: ChainTarget) {
   // A terminating gateway belongs to every subset.
   const filter = Subset.Filter && `Service.Kind == "terminating-gateway" or ${Subset.Filter}`;
   return { dc: Datacenter, peer: Peer, filter };
 }
 
-function healthyOf(instances: Instance[], { Subset }: ChainTarget) {
+function filterHealthy(instances: Instance[], { Subset }: ChainTarget) {
   const accepted = Subset?.OnlyPassing ? ['passing'] : ['passing', 'warning'];
-  return instances.filter(({ Checks }) => accepted.includes(stateOf(Checks)));
+  return instances.filter(({ Checks }) => accepted.includes(computeState(Checks)));
 }
 
 export function useTargetHealth(dc: string, target: ChainTarget) {
-  const instances = useLive<Instance[]>(pathOf(target), queryOf(dc, target), pollSeconds).data;
-  return { instances, healthy: healthyOf(instances ?? [], target).length };
+  const instances = useLive<Instance[]>(buildPath(target), buildQuery(dc, target), pollSeconds).data;
+  return { instances, healthy: filterHealthy(instances ?? [], target).length };
 }
 
 /** The healthy instances of several targets, by the name of the target. */
@@ -55,13 +55,13 @@ export function useEndpoints(dc: string, targets: ChainTarget[]) {
 }
 
 async function readEndpoints(dc: string, target: ChainTarget): Promise<Endpoint[]> {
-  const query = { ...queryOf(dc, target), stale: true };
-  const instances = await requestJson<Instance[]>('GET', pathOf(target), { query });
-  return healthyOf(instances, target)
+  const query = { ...buildQuery(dc, target), stale: true };
+  const instances = await requestJson<Instance[]>('GET', buildPath(target), { query });
+  return filterHealthy(instances, target)
     .map(({ Node, Service, Checks }) => ({
       id: Service.Proxy?.DestinationServiceID || Service.ID,
       node: Node.Node,
-      weight: Math.min(weightMax, Service.Weights?.[stateOf(Checks) === 'passing' ? 'Passing' : 'Warning'] ?? 1),
+      weight: Math.min(weightMax, Service.Weights?.[computeState(Checks) === 'passing' ? 'Passing' : 'Warning'] ?? 1),
     }))
     .filter(({ weight }) => weight > 0);
 }

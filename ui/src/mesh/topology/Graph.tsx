@@ -1,9 +1,9 @@
 import { useCallback, useMemo, useState } from 'react';
-import { errorsOf, formatLatency, formatRate, formatShare, rateOf, toneOfFailures } from '../traffic';
+import { computeErrorShares, formatLatency, formatRate, formatShare, getRate, toneOfFailures } from '../traffic';
 import { type MeshEdge, nameOfEdge, type Topology } from '../useTopology';
-import { labelPlacesOf, type Place, placesAround, placesOf } from './layout';
+import { computeLabelPlaces, computePlaces, type Place, placesAround } from './layout';
 import { useText } from './messages';
-import { errorShareOf, type ObservedService } from './observed';
+import { computeErrorShare, type ObservedService } from './observed';
 import { ServiceBox } from './ServiceBox';
 import { compact, findLabelLeft, findLeft, findMiddle, fit, measureBend, type Sizes } from './sizes';
 
@@ -25,9 +25,9 @@ interface Props {
 export function Graph({ dc, topology, services, selected, isStar }: Props) {
   const [available, measure] = useWidth();
   const { at, boxes, labels } = useMemo(() => {
-    const places = isStar ? placesAround(topology, selected) : placesOf(topology);
+    const places = isStar ? placesAround(topology, selected) : computePlaces(topology);
     const at = (name: string) => places.get(name) ?? origin;
-    const labels = labelPlacesOf(topology.Edges.length <= labelsMax ? topology.Edges : [], at);
+    const labels = computeLabelPlaces(topology.Edges.length <= labelsMax ? topology.Edges : [], at);
     return { at, boxes: [...places.values()], labels };
   }, [topology, selected, isStar]);
   const { sizes, width, height, zoom } = fit(available, boxes, [...labels.values()]);
@@ -80,18 +80,18 @@ function useWidth() {
 }
 
 function Arrow({ sizes, edge, from, to, via }: { sizes: Sizes; edge: MeshEdge; from: Place; to: Place; via?: Place }) {
-  const rate = rateOf(edge);
+  const rate = getRate(edge);
   return (
-    <g className={classOf(edge)}>
-      <path d={pathOf(sizes, from, to, via)} strokeWidth={1.5 + Math.min(3.5, Math.log10(1 + rate))} />
-      <polygon points={headOf(sizes, from, to)} />
+    <g className={chooseClass(edge)}>
+      <path d={buildPath(sizes, from, to, via)} strokeWidth={1.5 + Math.min(3.5, Math.log10(1 + rate))} />
+      <polygon points={buildArrowhead(sizes, from, to)} />
       {via && rate > 0 && <Label sizes={sizes} edge={edge} place={via} />}
     </g>
   );
 }
 
 /** An edge that runs backwards uses other points on the boxes than the forward edge between the same services. */
-function endsOf(sizes: Sizes, from: Place, to: Place) {
+function computeEnds(sizes: Sizes, from: Place, to: Place) {
   const [leaves, arrives] = [from.layer <= to.layer ? 1 : -1, from.layer < to.layer ? 1 : -1];
   const shift = arrives > 0 ? 0 : 18;
   return {
@@ -105,8 +105,8 @@ function endsOf(sizes: Sizes, from: Place, to: Place) {
   };
 }
 
-function pathOf(sizes: Sizes, from: Place, to: Place, via?: Place) {
-  const { leaves, arrives, start, tip } = endsOf(sizes, from, to);
+function buildPath(sizes: Sizes, from: Place, to: Place, via?: Place) {
+  const { leaves, arrives, start, tip } = computeEnds(sizes, from, to);
   const bend = measureBend(sizes);
   const end = tip.x - 9 * arrives;
   if (!via)
@@ -117,18 +117,18 @@ function pathOf(sizes: Sizes, from: Place, to: Place, via?: Place) {
   return `M${start.x} ${start.y}${curve(start.x, start.y, first, y)}H${last}${curve(last, y, end, tip.y)}`;
 }
 
-function headOf(sizes: Sizes, from: Place, to: Place) {
-  const { arrives, tip } = endsOf(sizes, from, to);
+function buildArrowhead(sizes: Sizes, from: Place, to: Place) {
+  const { arrives, tip } = computeEnds(sizes, from, to);
   const base = tip.x - 10 * arrives;
   return `${tip.x},${tip.y} ${base},${tip.y - 6} ${base},${tip.y + 6}`;
 }
 
 function Label({ sizes, edge, place }: { sizes: Sizes; edge: MeshEdge; place: Place }) {
   const t = useText();
-  const { failed, denied } = errorsOf(edge);
+  const { failed, denied } = computeErrorShares(edge);
   const { label } = sizes;
-  const share = formatShare(errorShareOf(edge));
-  const figures = [formatRate(rateOf(edge)), formatLatency(edge)].filter(Boolean);
+  const share = formatShare(computeErrorShare(edge));
+  const figures = [formatRate(getRate(edge)), formatLatency(edge)].filter(Boolean);
   const lines = sizes === compact ? figures : [figures.join(' · ')];
   const [x, y] = [findLabelLeft(sizes, place) + label.width / 2, findMiddle(sizes, place)];
   return (
@@ -146,11 +146,11 @@ function Label({ sizes, edge, place }: { sizes: Sizes; edge: MeshEdge; place: Pl
   );
 }
 
-function classOf(edge: MeshEdge) {
-  const { failed, denied } = errorsOf(edge);
+function chooseClass(edge: MeshEdge) {
+  const { failed, denied } = computeErrorShares(edge);
   if (edge.Action === 'deny') return 'critical is-denied';
   if (denied) return `${toneOfFailures(failed + denied)} is-denied`;
   if (failed) return toneOfFailures(failed);
-  if (rateOf(edge)) return 'passing';
+  if (getRate(edge)) return 'passing';
   return edge.Declared || edge.Traffic ? 'is-idle' : 'is-intended';
 }

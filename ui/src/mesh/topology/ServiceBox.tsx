@@ -46,12 +46,12 @@ export function ServiceBox({ dc, service, isSelected, style }: Props) {
 
 export function Subsets({ subsets }: { subsets: SubsetShare[] }) {
   const t = useText();
-  const textOf = ({ name, share }: SubsetShare) => `${name || t.anySubset} ${formatShare(share)}`;
+  const formatSubset = ({ name, share }: SubsetShare) => `${name || t.anySubset} ${formatShare(share)}`;
   return (
-    <span className="mesh-subsets truncate" title={subsets.map(textOf).join(', ')}>
+    <span className="mesh-subsets truncate" title={subsets.map(formatSubset).join(', ')}>
       {subsets.map((subset) => (
         <span key={subset.name} className={`badge ${subset.failed ? toneOfFailures(subset.failed) : 'accent'}`}>
-          {textOf(subset)}
+          {formatSubset(subset)}
         </span>
       ))}
     </span>

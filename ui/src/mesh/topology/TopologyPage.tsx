@@ -11,14 +11,14 @@ import { Decision } from '../Decision';
 import { meshPath } from '../meshPath';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
-import { errorsOf, formatLatency, formatRate, formatShare, rateOf, toneOfFailures } from '../traffic';
+import { computeErrorShares, formatLatency, formatRate, formatShare, getRate, toneOfFailures } from '../traffic';
 import { type MeshEdge, nameOfEdge, type Topology, useTopology } from '../useTopology';
 import { Graph } from './Graph';
-import { callsOf, throughGateways } from './gateways';
+import { listCalls, throughGateways } from './gateways';
 import { Legend } from './Legend';
 import { around } from './layout';
 import { useText } from './messages';
-import { type ObservedService, observe, subsetsOf, toneOfService } from './observed';
+import { computeSubsetShares, type ObservedService, observe, toneOfService } from './observed';
 import { ServiceBox, Subsets } from './ServiceBox';
 
 /** A graph of more services is mostly crossing lines, so the page first offers a list to choose from. */
@@ -59,7 +59,7 @@ function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
   const isFocused = topology !== routed;
   // The graph routes calls through gateways. The table shows each call's original source and destination instead,
   // because intentions and the diagnosis refer to those services.
-  const calls = [...new Set([...around(whole, focus, hops).Edges, ...callsOf(whole, focus)])];
+  const calls = [...new Set([...around(whole, focus, hops).Edges, ...listCalls(whole, focus)])];
   const isLarge = !isFocused && services.length > drawnMax;
   const isList = isLarge && view !== 'graph';
   return (
@@ -106,12 +106,12 @@ function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
 
 function ServiceList({ dc, services }: { dc: string; services: ObservedService[] }) {
   const t = useText();
-  const rankOf = (service: ObservedService) => tones.indexOf(toneOfService(service));
+  const computeRank = (service: ObservedService) => tones.indexOf(toneOfService(service));
   if (services.length === 0) return <p className="padded muted">{t.noMatch}</p>;
   return (
     <div className="mesh-services padded">
       {services
-        .toSorted((a, b) => rankOf(a) - rankOf(b))
+        .toSorted((a, b) => computeRank(a) - computeRank(b))
         .map((service) => (
           <ServiceBox key={service.Name} dc={dc} service={service} />
         ))}
@@ -143,7 +143,7 @@ export function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
       title: t.traffic,
       width: 190,
       cell: (edge) => <Rates edge={edge} />,
-      compare: (a, b) => rateOf(b) - rateOf(a),
+      compare: (a, b) => getRate(b) - getRate(a),
     },
     {
       id: 'latency',
@@ -158,7 +158,7 @@ export function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
       title: t.subsets,
       width: 150,
       only: 'desktop',
-      cell: (edge) => <Subsets subsets={subsetsOf([edge])} />,
+      cell: (edge) => <Subsets subsets={computeSubsetShares([edge])} />,
     },
     {
       id: 'origin',
@@ -168,15 +168,15 @@ export function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
       cell: (edge) => (edge.Declared ? t.declared : t[edge.Traffic ? 'observed' : 'intended']),
     },
   ];
-  return <Table label={t.calls} rows={edges} columns={columns} keyOf={nameOfEdge} sortedBy="decision" />;
+  return <Table label={t.calls} rows={edges} columns={columns} getKey={nameOfEdge} sortedBy="decision" />;
 }
 
 function Rates({ edge }: { edge: MeshEdge }) {
   const t = useText();
-  const { failed, denied } = errorsOf(edge);
+  const { failed, denied } = computeErrorShares(edge);
   return (
     <div className="row">
-      {edge.Traffic && formatRate(rateOf(edge))}
+      {edge.Traffic && formatRate(getRate(edge))}
       {failed > 0 && <span className={`badge ${toneOfFailures(failed)}`}>{t.failed(formatShare(failed))}</span>}
       {denied > 0 && <span className="badge critical">{t.denied(formatShare(denied))}</span>}
     </div>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rateOf } from '../traffic';
+import { getRate } from '../traffic';
 import type { MeshEdge } from '../useTopology';
 import { throughGateways } from './gateways';
 
@@ -11,13 +11,13 @@ const call = (Source: string, Rate: number, Action: MeshEdge['Action'] = 'allow'
   Traffic: { Rate, FailedRate: 0, DeniedRate: 0, Allowed: null, Denied: null, Subsets: [] },
 });
 
-function arrowsOf(Gateways: string[], Edges: MeshEdge[]) {
+function listArrows(Gateways: string[], Edges: MeshEdge[]) {
   const drawn = throughGateways({ Services: [{ Name: 'db', Sidecars: 0, Healthy: 0, Gateways }], Edges });
-  return drawn.Edges.map((edge) => `${edge.Source} → ${edge.Destination} ${rateOf(edge)}`);
+  return drawn.Edges.map((edge) => `${edge.Source} → ${edge.Destination} ${getRate(edge)}`);
 }
 
 test('a terminating gateway forwards the sum of the allowed calls', () => {
-  expect(arrowsOf(['out'], [call('a', 1), call('b', 2), call('c', 4, 'deny')])).toEqual([
+  expect(listArrows(['out'], [call('a', 1), call('b', 2), call('c', 4, 'deny')])).toEqual([
     'out → db 3',
     'a → out 1',
     'b → out 2',
@@ -26,5 +26,5 @@ test('a terminating gateway forwards the sum of the allowed calls', () => {
 });
 
 test('calls are not attributed to one of two gateways', () => {
-  expect(arrowsOf(['east', 'west'], [call('a', 1)])).toEqual(['east → db 0', 'west → db 0', 'a → db 1']);
+  expect(listArrows(['east', 'west'], [call('a', 1)])).toEqual(['east → db 0', 'west → db 0', 'a → db 1']);
 });

@@ -1,4 +1,4 @@
-import { rateOf, sum } from '../traffic';
+import { getRate, sum } from '../traffic';
 import type { MeshEdge, Topology, Traffic } from '../useTopology';
 
 /**
@@ -30,7 +30,7 @@ function merged(calls: MeshEdge[]): Omit<MeshEdge, 'Source' | 'Destination'> {
   if (calls.length <= 1) return calls[0] ?? { Declared: true, Action: 'unknown' };
   const observed = calls.flatMap(({ Traffic }) => Traffic ?? []);
   const Traffic: Traffic = {
-    Rate: sum(calls.map(rateOf)),
+    Rate: sum(calls.map(getRate)),
     FailedRate: sum(observed.map(({ FailedRate }) => FailedRate)),
     DeniedRate: sum(observed.map(({ DeniedRate }) => DeniedRate)),
     Allowed: null,
@@ -41,7 +41,7 @@ function merged(calls: MeshEdge[]): Omit<MeshEdge, 'Source' | 'Destination'> {
 }
 
 /** The calls from a service and to it. For a terminating gateway, these are the calls that it carries. */
-export function callsOf({ Services, Edges }: Topology, service: string): MeshEdge[] {
+export function listCalls({ Services, Edges }: Topology, service: string): MeshEdge[] {
   const behind = new Set(Services.filter(({ Gateways }) => Gateways?.includes(service)).map(({ Name }) => Name));
   return Edges.filter(
     ({ Source, Destination }) => Source === service || Destination === service || behind.has(Destination),

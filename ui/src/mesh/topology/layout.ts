@@ -15,7 +15,7 @@ const treeRowsMax = 12;
  * that links each service to its last source, so it takes linear time. It ignores health and intention decisions, so
  * that services do not move when those change.
  */
-export function placesOf(topology: Topology): Map<string, Place> {
+export function computePlaces(topology: Topology): Map<string, Place> {
   const callers = lastCallers(topology);
   const root = stratify<string>()
     .id((name) => `/${name}`)
@@ -94,7 +94,7 @@ export function placesAround({ Services, Edges }: Topology, service: string): Ma
  * Gives the label of each edge a place of its own in the gap to the right of a layer. A label is half a row high. It
  * prefers the row of the end with fewer edges, and an edge that skips a layer runs between the rows.
  */
-export function labelPlacesOf(edges: MeshEdge[], at: (name: string) => Place): Map<MeshEdge, Place> {
+export function computeLabelPlaces(edges: MeshEdge[], at: (name: string) => Place): Map<MeshEdge, Place> {
   const labels = new Map<MeshEdge, Place>();
   const isFree = (layer: number, row: number) =>
     [...labels.values()].every((it) => it.layer !== layer || Math.abs(it.row - row) >= 0.5);

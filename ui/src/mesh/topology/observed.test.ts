@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { MeshEdge, Traffic } from '../useTopology';
-import { observe, subsetsOf, toneOfService } from './observed';
+import { computeSubsetShares, observe, toneOfService } from './observed';
 
-const edgeOf = (traffic: Partial<Traffic>): MeshEdge => ({
+const buildEdge = (traffic: Partial<Traffic>): MeshEdge => ({
   Source: 'web',
   Destination: 'api',
   Declared: true,
@@ -18,20 +18,20 @@ test.each([
   [{ DeniedRate: 100 }, ['critical', 'passing']],
 ])('with healthy sidecars and the traffic %j, source and destination are %j', (traffic, tones) => {
   const Services = ['web', 'api'].map((Name) => ({ Name, Sidecars: 1, Healthy: 1 }));
-  expect(observe({ Services, Edges: [edgeOf(traffic)] }).map(toneOfService)).toEqual(tones);
+  expect(observe({ Services, Edges: [buildEdge(traffic)] }).map(toneOfService)).toEqual(tones);
 });
 
 test('the shares of subsets cover all sources', () => {
   const edges = [
-    edgeOf({ Subsets: [{ Name: 'v1', Rate: 5 }] }),
-    edgeOf({
+    buildEdge({ Subsets: [{ Name: 'v1', Rate: 5 }] }),
+    buildEdge({
       Subsets: [
         { Name: 'v1', Rate: 4 },
         { Name: 'v2', Rate: 1, FailedRate: 1 },
       ],
     }),
   ];
-  expect(subsetsOf(edges)).toEqual([
+  expect(computeSubsetShares(edges)).toEqual([
     { name: 'v1', share: 0.9, failed: 0 },
     { name: 'v2', share: 0.1, failed: 1 },
   ]);

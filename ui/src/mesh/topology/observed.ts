@@ -1,4 +1,4 @@
-import { errorsOf, rateOf, sum, toneOfFailures } from '../traffic';
+import { computeErrorShares, getRate, sum, toneOfFailures } from '../traffic';
 import type { MeshEdge, MeshService, Topology } from '../useTopology';
 
 export interface SubsetShare {
@@ -29,22 +29,22 @@ export function observe({ Services, Edges }: Topology): ObservedService[] {
     const { inbound = [], outbound = [] } = ends.get(service.Name) ?? {};
     return {
       ...service,
-      inboundRate: sum(inbound.map(rateOf)),
-      outboundRate: sum(outbound.map(rateOf)),
-      inboundErrors: meanOf(inbound, (edge) => errorsOf(edge).failed),
-      outboundErrors: meanOf(outbound, errorShareOf),
-      subsets: subsetsOf(inbound),
+      inboundRate: sum(inbound.map(getRate)),
+      outboundRate: sum(outbound.map(getRate)),
+      inboundErrors: computeMean(inbound, (edge) => computeErrorShares(edge).failed),
+      outboundErrors: computeMean(outbound, computeErrorShare),
+      subsets: computeSubsetShares(inbound),
     };
   });
 }
 
-export const errorShareOf = (edge: MeshEdge) => Math.min(1, sum(Object.values(errorsOf(edge))));
+export const computeErrorShare = (edge: MeshEdge) => Math.min(1, sum(Object.values(computeErrorShares(edge))));
 
-const meanOf = (edges: MeshEdge[], shareOf: (edge: MeshEdge) => number) =>
-  sum(edges.map((edge) => shareOf(edge) * rateOf(edge))) / (sum(edges.map(rateOf)) || 1);
+const computeMean = (edges: MeshEdge[], computeShare: (edge: MeshEdge) => number) =>
+  sum(edges.map((edge) => computeShare(edge) * getRate(edge))) / (sum(edges.map(getRate)) || 1);
 
 /** Empty unless some calls go to a named subset. */
-export function subsetsOf(edges: MeshEdge[]): SubsetShare[] {
+export function computeSubsetShares(edges: MeshEdge[]): SubsetShare[] {
   const rates = edges.flatMap(({ Traffic }) => Traffic?.Subsets ?? []).filter(({ Rate }) => Rate > 0);
   if (rates.every(({ Name }) => !Name)) return [];
   const all = sum(rates.map(({ Rate }) => Rate));
