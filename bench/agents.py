@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""The processor time of three servers while each of many client agents is asked 100 DNS questions a second about 20 services of 10 instances.
+"""The processor time of three servers while each of many client agents receives 100 DNS queries a second about 20
+services of 10 instances.
 
     bench/agents.py NAME=BINARY [NAME=BINARY ...] [--agents 10,30,100] [--seconds N]
 
-Prints the servers' share of one core without and with the questions, their memory, and how many questions were answered. If that is less than was
-asked, the machine was the limit: compare the time for each answer then.
+Prints the servers' share of one core without and with the queries, their memory, and how many queries got a response.
+If that is less than was asked, the host was the limit: compare the time for each response then.
 """
 
 import argparse
@@ -26,7 +27,7 @@ def cpu_seconds(agents):
 
 
 def ask(clients, seconds):
-    """Asks at the fixed rate, or as near to it as the machine allows. Returns how many answers had records."""
+    """Asks at the fixed rate, or as near to it as the host allows. Returns how many responses had records."""
     sockets = [socket.socket(type=socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) for _ in clients]
     began, step, answered = time.time(), 0, 0
     while time.time() < began + seconds:
@@ -80,7 +81,8 @@ class Estate(Bench):
             self.measure(self.agents[:3], self.agents[3:])
 
     def measure(self, servers, clients):
-        # The agents subscribe ten at a time. Until then each question is a call, and those of all agents would overload a small machine.
+        # The agents subscribe ten at a time. Until then each query is a call, and those of all agents would overload a
+        # small host.
         for count in range(10, len(clients) + 20, 10):
             ask(clients[:count], 5)
         before = cpu_seconds(servers)
@@ -91,7 +93,7 @@ class Estate(Bench):
         time.sleep(5)
         print(
             f"{self.name:10} {len(clients):4} agents  idle {(cpu_seconds(servers) - before) / 5:6.1%}  asked {used / self.seconds:6.1%}  {memory:4.0f} MiB  "
-            f"{answered / self.seconds:.0f} of {len(clients) * RATE} answers/s  {used / max(answered, 1) * 1e6:.1f} µs each",
+            f"{answered / self.seconds:.0f} of {len(clients) * RATE} responses/s  {used / max(answered, 1) * 1e6:.1f} µs each",
             flush=True,
         )
 

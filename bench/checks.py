@@ -4,7 +4,7 @@
     bench/checks.py --binary PATH [--checks 10000] [--seconds 30] [--net N]
 
 A client agent on 127.N.0.2 has the checks in its configuration, a third of each kind: http and tcp every ten seconds, and ttl,
-reported every ten seconds; ten to each service. Its server is on 127.N.0.1. This process answers the
+reported every ten seconds; ten to each service. Its server is on 127.N.0.1. This process responds to the
 probes and sends the reports.
 """
 
@@ -31,7 +31,7 @@ BODY = b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: close\r\n\r\nok"
 
 
 class Targets(threading.Thread):
-    """Answers HTTP requests and takes TCP connections, and counts both by second."""
+    """Responds to HTTP requests and takes TCP connections, and counts both by second."""
 
     def __init__(self, host):
         super().__init__(daemon=True)

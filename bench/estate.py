@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Measures one server with the estate of Consul's published scale test: 10,000 nodes, 172,000 instances of 1,000 services, and 10,000
-clients that each read a service and wait for its change.
+"""Measures one server with the cluster of Consul's published scale test: 10,000 nodes, 172,000 instances of 1,000
+services, and 10,000 clients that each read a service and wait for its change.
 
-    bench/estate.py --binary PATH [--floor PATH] [--nodes 10000] [--clients 10000]
+    bench/large_cluster.py --binary PATH [--floor PATH] [--nodes 10000] [--clients 10000]
 
-Prints registrations a second, memory, the time until the last of the 1,000 clients that wait for one service has its new answer of
-some 100 KB, beside a bare Kestrel that sends the same bytes to as many clients, and the time from kill -9 to the next answer. Needs wrk
-and as many open files as clients.
+Prints registrations a second, memory, the time until the last of the 1,000 clients that wait for one service has its
+new response of some 100 KB, beside a bare Kestrel that sends the same bytes to as many clients, and the time from kill
+-9 to the next response. Needs wrk and as many open files as clients.
 """
 
 import argparse
@@ -71,7 +71,7 @@ def register(agent, nodes):
             load.send_signal(signal.SIGINT)
             out = load.communicate()[0]
     if "Non-2xx" in out:
-        sys.exit("registrations were refused:\n" + out)
+        sys.exit("registrations were rejected:\n" + out)
     return count / took
 
 
@@ -102,7 +102,7 @@ class Clients:
             client.send(("GET %s%s HTTP/1.1\r\nHost: bench\r\n\r\n" % (path, suffix)).encode())
 
     def read(self):
-        """Reads one answer on each connection; gives the time when the last was there."""
+        """Reads one response on each connection; gives the time when the last was there."""
         missing, buffer = {}, bytearray(1 << 20)
         left = len(self.sockets)
         while left:
@@ -130,7 +130,7 @@ def change(agent, status):
     )
     answer = call(agent.port, "PUT", "/v1/catalog/register", body)
     if answer != (200, b"true"):
-        sys.exit("the change was refused: %s %s" % answer)
+        sys.exit("the change was rejected: %s %s" % answer)
 
 
 def index_of(agent, path):
@@ -141,7 +141,8 @@ def index_of(agent, path):
 
 
 def fan_out(agent, floor):
-    """How long until all that wait for a service have its new answer, and until they have the same bytes from the floor."""
+    """How long until all that wait for a service have its new response, and until they have the same bytes from the
+    floor."""
     path = "/v1/health/service/service-0"
     clients, bare = Clients(agent.port, [path] * WATCHERS), Clients(floor.port, ["/wait"] * WATCHERS)
     times, floors = [], []
@@ -210,7 +211,7 @@ def main():
 
         times = [restart(agent) for _ in range(ROUNDS)]
         print(
-            "restart        %8.2f s from kill -9 to the next answer, worst of %d %.2f s; then %.1f MiB"
+            "restart        %8.2f s from kill -9 to the next response, worst of %d %.2f s; then %.1f MiB"
             % (statistics.median(times), ROUNDS, max(times), agent.read_memory_mib())
         )
     finally:

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """How many new files a second can this file system make durable? That is the floor of registrations at an agent.
 
-    bench/files.py [FOLDER]
+    bench/files.py [DIRECTORY]
 
-Makes the calls of FileBatch and nothing else: write each file and start its write-back, sync each, rename each, sync the folder. Linux only.
+Makes the calls of FileBatch and nothing else: write each file and start its write-back, sync each, rename each, sync
+the directory. Linux only.
 """
 
 import ctypes

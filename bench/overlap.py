@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Would a log be faster on this disk if a second fdatasync began while the first is under way?
 
-    bench/overlap.py [FOLDER]
+    bench/overlap.py [DIRECTORY]
 
 Writes arrive every half millisecond. One thread, or two, append what has arrived and sync it. Prints how long a write waits until it is
 durable, on the idle disk and while another process keeps the disk busy.

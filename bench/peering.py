@@ -4,7 +4,8 @@
     bench/peering.py --binary PATH [--services 1000] [--instances 20] [--changes 200] [--idle 35]
 
 The import is timed from the write of `exported-services` until the importer has every instance. A change of health is timed from before its
-write until a blocking query at the importer answers. It fails above 10 s or 200 ms, or if an idle server has written to its log.
+write until a blocking query at the importer responds. It fails above 10 s or 200 ms, or if an idle server has written
+to its log.
 """
 
 import argparse

@@ -1,7 +1,9 @@
 #!/usr/bin/python3
-"""proxy_cost.py AGENT [--envoy PATH] [--ours BINARY] [--quick] [--profile]: pairs of sidecars beside pairs of haproxy with the same mutual TLS. About 4 minutes on a quiet machine.
+"""proxy_cost.py AGENT [--envoy PATH] [--ours BINARY] [--quick] [--profile]: pairs of sidecars beside pairs of haproxy
+with the same mutual TLS. About 4 minutes on a quiet host.
 
-Own network namespace. Client (this process) -> outbound proxy -> mTLS -> inbound proxy -> backend (haproxy, 1 KiB answers). AGENT is the binary that configures the sidecars.
+Own network namespace. Client (this process) -> outbound proxy -> mTLS -> inbound proxy -> backend (haproxy, 1 KiB
+responses). AGENT is the binary that configures the sidecars.
 One thread a proxy, the same P-256 leaves. Figures of CPU and memory are for ONE proxy (half the pair); latency is what the PAIR adds.
 --envoy adds a pair of that Envoy, --ours a pair of `BINARY connect proxy`. Repeat --ours to compare builds. --quick only shows that the script works.
 --profile adds, for one more round at 1,000 requests a second, where the time goes; it needs perf.

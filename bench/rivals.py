@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 import time
 
-# Nothing of a rival's is written anywhere but in its folder, and both answer from memory.
+# Nothing of a rival's is written anywhere but in its directory, and both respond from memory.
 NGINX = """
 worker_processes auto; pid {dir}/pid; error_log {dir}/error.log;
 events {{ worker_connections 4096; }}

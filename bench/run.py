@@ -145,7 +145,7 @@ def wrk(port, seconds, path="/", lua=None, conns=64, scheme="http", token=None):
             command[1:1] = ["-s", script.name]
         out = subprocess.run(command, capture_output=True, text=True, timeout=seconds + 60).stdout
     if "Non-2xx" in out:
-        sys.exit("wrong answers under load:\n" + out)
+        sys.exit("wrong responses under load:\n" + out)
     rate = float(re.search(r"Requests/sec:\s+([\d.]+)", out)[1])
     p99 = re.search(r"99%\s+([\d.]+)(us|ms|s)", out)
     return rate, float(p99[1]) * {"us": 1e-3, "ms": 1, "s": 1e3}[p99[2]]
@@ -162,7 +162,7 @@ def throughput(args, name, prepare, **load):
 
 
 def measure(args, name, agent, floor, prepare, **load):
-    until("the floor answers", lambda: call(floor.port, "GET", "/")[0] == 200)
+    until("the floor responds", lambda: call(floor.port, "GET", "/")[0] == 200)
     prepare(agent)
     sides = {"": agent, "floor": floor}
     nginx = None
@@ -226,7 +226,7 @@ def kv_put(args):
 
 @contextlib.contextmanager
 def three_servers(binary, **config):
-    """A group that has taken a write: its leader, then the followers."""
+    """A cluster that has taken a write: its leader, then the followers."""
     first = Agent(binary, node_name="s1", bootstrap_expect=3, **config)
     join = ["127.0.0.1:%d" % first.ports["serf_lan"]]
     servers = [first] + [
@@ -246,7 +246,7 @@ def three_servers(binary, **config):
 
 
 def kv_put3(args):
-    """As kv_put, on the leader of three servers; the floor syncs on two of three before it answers."""
+    """As kv_put, on the leader of three servers; the floor syncs on two of three before it responds."""
     with three_servers(args.binary) as servers, contextlib.closing(Floor(args.floor, "replicated").start()) as floor:
         measure(args, "kv_put3", servers[0], floor, lambda agent: None, path="/", lua=PUT_LUA % (10000, VALUE))
 
@@ -307,7 +307,7 @@ def dns(args, instances):
     try:
         agent.ready()
         fill_service(agent, instances)
-        until("the floor answers", lambda: call(floor.port, "GET", "/")[0] == 200)
+        until("the floor responds", lambda: call(floor.port, "GET", "/")[0] == 200)
         call(floor.port, "POST", "/", ask(agent.ports["dns"]))
         sides = {"": agent.ports["dns"], "floor": floor.port}
         if knot.is_installed:
@@ -356,7 +356,7 @@ def dnsperf(port, seconds):
             [*command, "-d", questions.name], capture_output=True, text=True, timeout=seconds + 60
         ).stdout
     if not re.search(r"NOERROR \d+ \(100.00%\)", out):
-        sys.exit("wrong answers under load:\n" + out)
+        sys.exit("wrong responses under load:\n" + out)
     rate = float(re.search(r"Queries per second:\s+([\d.]+)", out)[1])
     return rate, 1000 * float(re.search(r"Average Latency \(s\):\s+([\d.]+)", out)[1])
 
@@ -439,7 +439,8 @@ def journal(args):
 
 
 def beside(args):
-    """The hot paths of two builds in turn. The machine's speed changes by more from minute to minute than most changes of the code do."""
+    """The hot paths of two builds in turn. The host's speed changes by more from minute to minute than most changes of
+    the code do."""
     loads = {
         "kv_get": {"path": "/v1/kv/ready"},
         "kv_put": {"lua": PUT_LUA % (10000, VALUE)},

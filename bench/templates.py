@@ -66,7 +66,7 @@ def main():
             },
         }
         if not ask("PUT", "/v1/catalog/register", entry):
-            raise SystemExit("the agent refused a registration")
+            raise SystemExit("the agent rejected a registration")
 
     with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
         limits = f"limits {{ http_max_conns_per_client = {options.services + 100} }}"

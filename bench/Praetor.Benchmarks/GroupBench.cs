@@ -9,7 +9,7 @@ using Praetor.Platform.Storage;
 
 namespace Praetor.Benchmarks;
 
-/// <summary>Three Raft nodes in this process, each with a folder of its own, that talk over TCP.</summary>
+/// <summary>Three Raft nodes in this process, each with a directory of its own, that talk over TCP.</summary>
 internal sealed class GroupBench : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();

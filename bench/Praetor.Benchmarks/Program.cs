@@ -1,8 +1,9 @@
 using Praetor.Benchmarks;
 using Praetor.Benchmarks.State;
 
-// dotnet run -c Release --project bench/Praetor.Benchmarks -- raft [--folder DIR] [--callers N] [--bytes N] [--seconds
-// N] dotnet run -c Release --project bench/Praetor.Benchmarks -- acl | state-memory | state-watchers | state-speed
+// dotnet run -c Release --project bench/Praetor.Benchmarks -- raft [--directory DIR] [--callers N] [--bytes N]
+// [--seconds N] dotnet run -c Release --project bench/Praetor.Benchmarks -- acl | state-memory | state-watchers |
+// state-speed
 switch (args)
 {
     case ["raft", .. var options]:
@@ -22,7 +23,7 @@ switch (args)
         return 0;
     default:
         Console.Error.WriteLine(
-            "usage: raft [--folder DIR] [--callers N] [--bytes N] [--seconds N] | acl | state-memory | state-watchers | state-speed"
+            "usage: raft [--directory DIR] [--callers N] [--bytes N] [--seconds N] | acl | state-memory | state-watchers | state-speed"
         );
         return 2;
 }

@@ -12,8 +12,8 @@ using Praetor.Platform.Storage;
 namespace Praetor.Benchmarks;
 
 /// <summary>
-/// How many proposals a group of one takes in a second, beside the floor: the same bytes written by the same number of
-/// callers through one loop with a grouped fdatasync, and nothing else.
+/// How many proposals a cluster of one takes in a second, beside the floor: the same bytes written by the same number
+/// of callers through one loop with a grouped fdatasync, and nothing else.
 /// </summary>
 internal static class RaftBench
 {
@@ -27,7 +27,7 @@ internal static class RaftBench
             int.Parse(Value(name, fallback.ToString(CultureInfo.InvariantCulture)), CultureInfo.InvariantCulture);
 
         return new Options(
-            Value("--folder", Path.GetTempPath()),
+            Value("--directory", Path.GetTempPath()),
             Number("--callers", 64),
             Number("--bytes", 128),
             TimeSpan.FromSeconds(Number("--seconds", 3))

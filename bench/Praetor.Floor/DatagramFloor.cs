@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace Praetor.Floor;
 
 /// <summary>
-/// Answers each datagram with the same bytes under the ID of the question: what a DNS server cannot do without. One
+/// Responds to each datagram with the same bytes under the ID of the query: what a DNS server cannot do without. One
 /// socket and one blocking thread a core, as the agent has.
 /// </summary>
 internal static class DatagramFloor

@@ -6,18 +6,18 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Praetor.Floor;
 
-// The floors beside which the agent is measured: the same Kestrel on the same machine, that answers the same bytes and
+// The floors beside which the agent is measured: the same Kestrel on the same host, that returns the same bytes and
 // does nothing else. `get` is the floor of a read, `put` adds what a write cannot do without: the bytes of the log
 // entry on the disk, synced for all requests that wait.
 //
-//   Praetor.Floor PORT FOLDER BYTES single|replicated
+//   Praetor.Floor PORT DIRECTORY BYTES single|replicated
 //
 // BYTES is the size of a log entry, as docs/contribute/measurements.md gives it.
-// `replicated` writes as a group of three does.
+// `replicated` writes as a cluster of three does.
 // Datagrams to the same port get the posted bytes too.
 if (args is not [var port, var directory, var size, ("single" or "replicated") and var mode])
 {
-    Console.Error.WriteLine("usage: Praetor.Floor PORT FOLDER BYTES single|replicated");
+    Console.Error.WriteLine("usage: Praetor.Floor PORT DIRECTORY BYTES single|replicated");
     return 2;
 }
 
@@ -32,7 +32,7 @@ builder.WebHost.ConfigureKestrel(kestrel =>
 builder.WebHost.UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true); // As the agent has it.
 var app = builder.Build();
 
-// What a read answers: the agent's own bytes, which the bench posts here first. Those who wait for them get the next
+// What a read returns: the agent's own bytes, which the bench posts here first. Those who wait for them get the next
 // ones.
 var response = new byte[2];
 var posted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -5,9 +5,9 @@ using System.Net.Sockets;
 namespace Praetor.Floor;
 
 /// <summary>
-/// The least that a group of three does for a write: one loop sends what has queued up to two others over TCP and
-/// writes it beside that; each syncs once for all of it. A write is answered when two of the three have synced it. No
-/// elections, no state machine.
+/// The least that a cluster of three does for a write: one loop sends what has queued up to two others over TCP and
+/// writes it beside that; each syncs once for all of it. A write is acknowledged when two of the three have synced it.
+/// No elections, no state machine.
 /// </summary>
 internal sealed class ReplicatedFloor : IDisposable
 {

@@ -1,5 +1,5 @@
 // Compares a call to http://orders with a call to the same server's address, one at a time over loopback, where any
-// overhead weighs most. The calls alternate, so that all see the same load of the machine. The third client shows what
+// overhead weighs most. The calls alternate, so that all see the same load of the host. The third client shows what
 // Microsoft's resolver costs without Praetor.
 using System.Diagnostics;
 using Praetor.Client;

@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Praetor.Packages.Tests;
 
-/// <summary>A proxy in front of an agent, which a test lets hang or answer by itself.</summary>
+/// <summary>A proxy in front of an agent, which a test lets hang or respond by itself.</summary>
 internal sealed class Gateway : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -14,7 +14,7 @@ internal sealed class Gateway : IAsyncDisposable
 
     public Uri Address => new(_app.Urls.Single());
 
-    /// <summary>The answer instead of the agent's; null forwards.</summary>
+    /// <summary>The response instead of the agent's; null forwards.</summary>
     public Func<HttpRequest, RequestDelegate?> Fault { get; set; } = _ => null;
 
     /// <summary>If false, the agent appears to lack the endpoint, as Consul does.</summary>

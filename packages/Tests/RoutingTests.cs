@@ -340,7 +340,7 @@ public sealed class RoutingTests(AgentProcess agent) : ApplicationTests(agent)
         await Task.WhenAll(
             Enumerable.Range(0, 20).Select(it => factory.CreateClient($"{it}").GetStringAsync("http://popular"))
         );
-        // A read that times out on a loaded machine is repeated.
+        // A read that times out on a loaded host is repeated.
         Assert.InRange(firstReads, 1, 5);
     }
 

@@ -69,7 +69,7 @@ test('a token is checked, shows what it may read, and outlasts signing out', asy
   expect(await estate.secured.get(`/v1/acl/token/${webAccessor}`)).toMatchObject({ SecretID: webSecret });
 });
 
-test('a value is gone as soon as the token changes, before the agent has answered', async ({ page, estate }) => {
+test('a value is gone as soon as the token changes, before the agent has responded', async ({ page, estate }) => {
   await openSecured(page, estate, 'dc1/kv/payments/password/edit');
   await expect(main(page)).toContainText('hunter2');
   let release = () => {};
@@ -282,7 +282,7 @@ test('deleting the token in use says whose it is', async ({ page, estate }) => {
   await expect(page.getByRole('dialog')).toContainText('You are signed in with this token');
 });
 
-// The list is answered by the test, because 10,000 writes would take most of the time of this file.
+// The list is served by the test, because 10,000 writes would take most of the time of this file.
 test('one of 10,000 tokens is found, and only the visible ones are rendered', async ({ page, estate }) => {
   const json = Array.from({ length: 10_000 }, (_, n) => ({
     AccessorID: crypto.randomUUID(),

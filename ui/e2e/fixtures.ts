@@ -13,7 +13,7 @@ export const test = base.extend<{ estate: Estate }>({
     const faults: string[] = [];
     context.on('weberror', (error) => faults.push(String(error.error().stack)));
     context.on('console', (message) => {
-      // Chromium logs every answer of the API that is not 2xx, such as the 404 of a key that does not exist.
+      // Chromium logs every response of the API that is not 2xx, such as the 404 of a key that does not exist.
       const isApiStatus =
         message.text().startsWith('Failed to load resource') && message.location().url.includes('/v1/');
       // A test may go offline before the browser has fetched the icon of the page.

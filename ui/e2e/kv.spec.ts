@@ -288,7 +288,7 @@ async function cutNextWrite(page: Page, when: 'before' | 'after') {
   });
 }
 
-test('a deletion and its undo continue after lost answers, and no key is lost', async ({ page, estate }) => {
+test('a deletion and its undo continue after lost responses, and no key is lost', async ({ page, estate }) => {
   await estate.putKeys(numbered(150));
   await page.goto('dc1/kv/t/a/');
   await press(page, 'Delete');
@@ -318,7 +318,7 @@ test('a move that was repeated after a lost request is undone once', async ({ pa
   expect(await stored(estate)).toEqual(Object.fromEntries(numbered(2)));
 });
 
-test('an edit stays through a new token and a lost answer, and is undone', async ({ page, estate }) => {
+test('an edit stays through a new token and a lost response, and is undone', async ({ page, estate }) => {
   await estate.putKeys([['t/k', 'old']]);
   await page.goto('dc1/kv/t/k/edit');
   await type(page, 'new');

@@ -32,7 +32,7 @@ test('find why a call is denied, and allow it', async ({ page, estate: { mesh } 
   await until('allowed calls are observed', async () => (await callApi(mesh)) === 'v1' && (await verdict.isVisible()));
 });
 
-test('see the traffic that a deny would refuse', ({ page, estate: { mesh } }) =>
+test('see the traffic that a deny would reject', ({ page, estate: { mesh } }) =>
   withTraffic(mesh, '/', async () => {
     await page.goto('intentions');
     await row(page, 'web → api').getByRole('button', { name: 'Edit' }).click();
@@ -109,7 +109,7 @@ test('shift a canary, and see that a subset is empty', { tag: '@full' }, async (
   await page.goto('routing');
   await link(page, 'api').click();
   await shift('v2', '60');
-  await until('the canary answers', async () => (await callApi(mesh)) === 'v2');
+  await until('the canary responds', async () => (await callApi(mesh)) === 'v2');
   expect(await explain()).not.toContain('instances-subset-empty');
 
   await page.reload();
@@ -196,7 +196,7 @@ test('a chain of six services fits into a window of 1,400 pixels, and stays read
   expect(await page.locator('.mesh-graph').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
 });
 
-test('find a proxy of another agent that refuses its configuration', { tag: '@full' }, async ({ page }) => {
+test('find a proxy of another agent that rejects its configuration', { tag: '@full' }, async ({ page }) => {
   const Arguments = { ProxyType: 'connect-proxy', Listener: 'inbound', Script: 'function envoy_on_request(r) end' };
   const entry = { Kind: 'service-defaults', Name: 'api', EnvoyExtensions: [{ Name: 'builtin/lua', Arguments }] };
   await page.goto('entries');

@@ -32,7 +32,7 @@ test('another datacenter opens in the same section', async ({ page }) => {
   await expect(firstColumn(page)).toHaveText(['backup', 'consul']);
 });
 
-test('a name that the agent would redirect or refuse opens its own service', async ({ page, estate }) => {
+test('a name that the agent would redirect or reject opens its own service', async ({ page, estate }) => {
   const Name = 'x\u202e/../redis';
   await estate.put('/v1/agent/service/register', { Name });
   await page.goto('dc1/services');

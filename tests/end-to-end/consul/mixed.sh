@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A cluster of real Consul agents, with TLS and encrypted gossip, moves to Praetor one machine at a time, back, and to Praetor again,
-# while a client agent of Consul writes and a second datacenter stays with Consul. As root:
+# A cluster of real Consul agents, with TLS and encrypted gossip, moves to Praetor one host at a time, back, and to
+# Praetor again, while a client agent of Consul writes and a second datacenter stays with Consul. As root:
 #
 #   CONSUL_BINARY=PATH PRAETOR_BINARY=PATH tests/end-to-end/consul/mixed.sh
 #

@@ -177,7 +177,7 @@ wipe() {
   for host in "$@"; do create_host "$host"; done
 }
 
-# launch HOST NAME COMMAND...: runs a program of the test's own machine in the network of a host.
+# launch HOST NAME COMMAND...: runs a program of the test's own host in the network of a host.
 launch() {
   on "$1" "${@:3}" </dev/null >>"$work/$2.log" 2>&1 &
   echo $! >"$work/$2.pid"

@@ -136,7 +136,7 @@ func readFiltered(path string) (map[string]reflect.Value, error) {
 	return records, nil
 }
 
-// The indexes of the records that the filter matches, or why it is refused.
+// The indexes of the records that the filter matches, or why it is rejected.
 func matching(filter string, records reflect.Value) ([]int, string) {
 	created, err := bexpr.CreateFilter(filter, nil, records.Interface())
 	if err != nil {

@@ -93,7 +93,8 @@ func callGRPC(ctx context.Context, conn *grpc.ClientConn, method string, request
 	return exitOK
 }
 
-// runGRPCServer answers each gRPC call with the given messages and then keeps the call open, behind the first byte of port 8300.
+// runGRPCServer responds to each gRPC call with the given messages and then keeps the call open, behind the first byte
+// of port 8300.
 // It closes connections that ping more often than Consul's servers allow.
 func runGRPCServer(arguments []string) int {
 	flags, _ := newFlags("grpc-server")

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# What the scripts of this folder share: a network namespace on Linux, a working directory, and waiting for a condition.
+# What the scripts of this directory share: a network namespace on Linux, a working directory, and waiting for a
+# condition.
 set -euo pipefail
 if [ "$(uname)" = Linux ]; then
   [ -n "${PRAETOR_ISOLATED:-}" ] || PRAETOR_ISOLATED=1 exec unshare --net "$0" "$@"

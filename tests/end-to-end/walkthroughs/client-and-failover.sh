@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Three servers and a client agent that join by options; reads through the client, a folder as web UI, and the kill of the leader.
+# Three servers and a client agent that join by options; reads through the client, a directory as web UI, and the kill
+# of the leader.
 source "$(dirname "$0")/lib.sh"
 hosts n1=10.77.2.11 n2=10.77.2.12 n3=10.77.2.13 n4=10.77.2.21
 mkdir "$work/ui"
@@ -14,7 +15,7 @@ start n4 -data-dir "$work/d4" -node n4 -bind 10.77.2.21 -client 0.0.0.0 -join 10
 eventually "members lists all" count 4 alive on n4 consul members
 eventually "the client names the leader" output ':8300' on n4 curl -fs http://10.77.2.21:8500/v1/status/leader
 eventually "and three peers" output '(:8300.*){3}' on n4 curl -fs http://10.77.2.21:8500/v1/status/peers
-eventually "-ui-dir serves the folder" output walk on n1 curl -fsL http://10.77.2.21:8500/ui/
+eventually "-ui-dir serves the directory" output walk on n1 curl -fsL http://10.77.2.21:8500/ui/
 eventually "a service is registered" \
   on n4 curl -fs -X PUT -d '{"Name":"api","Port":80,"Check":{"TTL":"1h","Status":"passing"}}' http://127.0.0.1:8500/v1/agent/service/register
 eventually "the catalog has it" output '"ServiceName":"api"' on n2 curl -fs http://127.0.0.1:8500/v1/catalog/service/api

@@ -7,7 +7,7 @@ export TMPDIR=$work/tmp
 
 press() { on laptop curl -fsS -X PUT "localhost:8550/demo/$1"; }
 state() { on laptop curl -fsS localhost:8550/demo/state | jq -e "$1"; }
-# answers SERVICE TEXT: whether all calls of the last two seconds had this answer.
+# answers SERVICE TEXT: whether all calls of the last two seconds had this response.
 answers() { state "[.calls[] | select(.service == \"$1\" and .second > now - 3) | .answer] | unique == [\"$2\"]"; }
 nothing_is_left() {
   count 0 . ip netns pids "$prefix-laptop"

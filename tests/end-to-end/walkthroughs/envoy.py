@@ -26,7 +26,7 @@ else:
         tls.set_alpn_protocols(["h2"])
         connection = tls.wrap_socket(connection)
 connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0")
-assert connection.recv(9)[3] == 4, "the agent answers with the settings of HTTP/2"
+assert connection.recv(9)[3] == 4, "the agent responds with the settings of HTTP/2"
 print(f"{bootstrap['node']['cluster']} reaches its agent", json.dumps(bootstrap), flush=True)
 
 recorded = json.loads(

@@ -80,7 +80,7 @@ calls joined b1 b2 b3
 eventually "the catalog of dc2" count 4 'dc2$' on ga consul catalog nodes -datacenter=dc2
 eventually "a subscription, which is gRPC" output '"Node":"b3"' api ga 'health/service/consul?dc=dc2&cached'
 eventually "a snapshot" on ga consul snapshot save -datacenter=dc2 dc2.snap
-eventually "a query of the WAN pool is answered by all" output '\[4/4\]' on a1 consul keyring -list
+eventually "a query of the WAN pool gets a response from all" output '\[4/4\]' on a1 consul keyring -list
 
 on a1 consul intention create -allow web api
 api gb agent/service/register -X PUT -d '{"Name": "api", "Port": 8500, "Connect": {"SidecarService": {"Address": "10.0.0.9"}}}'
@@ -93,7 +93,8 @@ done
 eventually "the intention is replicated" output allow api gb 'config/service-intentions/api?stale'
 eventually "a service of dc1 calls one of dc2" output 10.0.0.3:8300 on ga curl -fs -m 5 localhost:9191/v1/status/peers
 
-# A client agent's certificate has the same authority, and must not open the WAN pool; without a certificate nothing is answered.
+# A client agent's certificate has the same CA, and must not open the WAN pool; without a certificate there is no
+# response.
 cat >stranger.py <<'END'
 import socket, ssl, sys
 context = ssl.create_default_context(cafile="consul-agent-ca.pem")

@@ -1,12 +1,13 @@
 # shellcheck shell=bash
 # Sourced by the walk-throughs that take their commands out of a guide, so that guide and test cannot differ. The hosts of lib.sh become
-# machines: each has its own processes and its own copy of the system's folders, and `systemctl` there is systemctl.py.
+# machines: each has its own processes and its own copy of the system's directories, and `systemctl` there is
+# systemctl.py.
 # shellcheck source=../walkthroughs/lib.sh # This path also works for the scripts in other directories.
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 unset CONSUL_HTTP_TOKEN
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 ln -s "$root/tests/end-to-end/walkthroughs/systemctl.py" "$work/bin/systemctl"
-# The working folder of all machines, so that "copy the file to each machine" needs no command.
+# The working directory of all machines, so that "copy the file to each machine" needs no command.
 mkdir "$work/files"
 cp -r "$root/deploy" "$work/files/"
 ln -s "$binary" "$work/files/praetor"
@@ -37,7 +38,8 @@ machines() {
   done
 }
 
-# at HOST COMMAND...: runs a command in the shell of a machine, which keeps its variables and its folder from call to call.
+# at HOST COMMAND...: runs a command in the shell of a machine, which keeps its variables and its directory from call to
+# call.
 at() {
   local spaces
   spaces=/proc/$(cat "$work/$1.machine")/ns

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Three servers and two clients from `init` and `join TOKEN`. What must be refused is tried, and the first server is lost half way.
+# Three servers and two clients from `init` and `join TOKEN`. What must be rejected is tried, and the first server is
+# lost half way.
 source "$(dirname "$0")/guides.bash"
 machines s1=10.0.0.11 s2=10.0.0.12 s3=10.0.0.13 c1=10.0.0.21 c2=10.0.0.22 rogue=10.0.0.66
 
-# What the package does, on a machine with systemd.
+# What the package does, on a host with systemd.
 # `init` and `join` run again as the user of the service, so they must be the installed executable.
 rm "$work/bin/praetor"
 guide deploy/README.md
@@ -11,7 +12,7 @@ follow "s1 s2 s3 c1 c2" useradd '/server.hcl/d; s|^systemctl.*|mkdir -p /run/sys
 
 guide docs/howto/start-a-secure-cluster.md
 join() { follow "$1" 'sh echo "$TOKEN" | praetor join -'$'\r' "s/\$TOKEN/$2/"; }
-# refused REASON ARGUMENTS...: c2 tries to join, and gets no file but the lock of the attempt.
+# rejected REASON ARGUMENTS...: c2 tries to join, and gets no file but the lock of the attempt.
 refused() {
   output "$1" fails at c2 praetor join "${@:2}"
   count 0 . at c2 find /etc/consul.d -type f -not -name set-up.lock
@@ -42,7 +43,7 @@ refused 'not a join token for servers' "${for_clients/+client+/+server+}"
 refused 'the name s2 is in use' -node s2 "$for_clients"
 refused 'the name c1 is in use' -node c1 "$for_clients"
 
-# Another cluster, in the foreground. Then its server offers our authority, which is public, without a certificate of it.
+# Another cluster, in the foreground. Then its server offers our CA, which is public, without a certificate of it.
 mkdir "$work/open" && echo 'encrypt_verify_incoming = false' >"$work/open/server.hcl"
 output 'overrides the encryption' fails on rogue consul init -config-dir "$work/open" -data-dir "$work/open-data"
 output 'have been removed' fails on rogue consul init -node 'no.name' -config-dir "$work/other" -data-dir "$work/other-data"
@@ -52,7 +53,7 @@ echo $! >"$work/rogue.pid"
 eventually "the other cluster runs" output 8300 on rogue curl -s localhost:8500/v1/status/leader
 refused 'does not match the CA in the join token' "$for_clients" 10.0.0.66
 at c1 cat /etc/consul.d/tls/servers-ca.pem >"$work/other/tls/servers-ca.pem"
-eventually "it offers our authority" grep 'certificates were reloaded' "$work/rogue.log"
+eventually "it offers our CA" grep 'certificates were reloaded' "$work/rogue.log"
 refused 'unknown authority' "$for_clients" 10.0.0.66
 stop rogue KILL
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by the walk-throughs. Each agent runs on a host of its own: a network namespace with one address, connected by a bridge, so
-# that default ports and -client=0.0.0.0 work as on real machines.
+# that default ports and -client=0.0.0.0 work as on real hosts.
 set -euo pipefail
 
 binary=${PRAETOR_BINARY:-$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)/artifacts/bin/Praetor/debug/praetor}
@@ -75,7 +75,7 @@ eventually() {
   shift
   until "$@" >"$work/last" 2>&1; do
     if [ "$SECONDS" -ge "$deadline" ]; then
-      echo "did not happen: $what. The last answer:"
+      echo "did not happen: $what. The last response:"
       cat "$work/last"
       return 1
     fi

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# The guides to the mesh's authority and to intentions, under traffic: web reaches db through two proxies of Consul, and Traefik reaches db
-# by itself. Each request is a new handshake, and none may fail while the root changes. `eng/setup.sh mesh` installs the programs.
+# The guides to the mesh's CA and to intentions, under traffic: web reaches db through two proxies of Consul, and
+# Traefik reaches db by itself. Each request is a new handshake, and none may fail while the root changes. `eng/setup.sh
+# mesh` installs the programs.
 source "$(dirname "$0")/guides.bash"
 programs=$root/artifacts/programs
 PATH=$PATH:$programs/vault/bin:$programs/traefik/bin
@@ -16,7 +17,7 @@ daemon() {
 by_proxy() { on front curl -fs -m 10 -o /dev/null localhost:9191/ping; }
 by_traefik() { on front curl -fs -m 10 -o /dev/null -H 'Host: db' localhost:8000/ping; }
 
-# Vault has TLS of its own authority, so that CAFile counts.
+# Vault has TLS of its own CA, so that CAFile counts.
 daemon server vault vault server -dev-tls -dev-tls-cert-dir=. -dev-listen-address=0.0.0.0:8200 -dev-tls-san=127.0.0.1 -dev-root-token-id=root -dev-no-store-token
 at server export VAULT_ADDR=https://127.0.0.1:8200 VAULT_TOKEN=root VAULT_CACERT="$PWD/vault-ca.pem"
 
@@ -49,7 +50,7 @@ follow front 'praetor config write'
 eventually "web reaches db" by_proxy
 eventually "check says so" output Allowed follow front 'intention check'
 eventually "so does the agent of db" output '"Authorized":true' follow back 'connect/authorize'
-eventually "db refuses Traefik" output 502 at front curl -s -w '%{http_code}' -H 'Host: db' localhost:8000
+eventually "db rejects Traefik" output 502 at front curl -s -w '%{http_code}' -H 'Host: db' localhost:8000
 follow front '# db.hcl' 's/"web"/"traefik"/'
 follow front 'praetor config write'
 eventually "Traefik reaches db" by_traefik

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# A mesh of real Consul agents moves to Praetor one machine at a time, by docs/howto/move-from-consul.md. Two proxies of Consul run all the
-# while. Each request is a new handshake, and none may fail while the servers are replaced. `eng/setup.sh mesh` installs Consul 1.7.3.
+# A mesh of real Consul agents moves to Praetor one host at a time, by docs/howto/move-from-consul.md. Two proxies of
+# Consul run all the while. Each request is a new handshake, and none may fail while the servers are replaced.
+# `eng/setup.sh mesh` installs Consul 1.7.3.
 source "$(dirname "$0")/guides.bash"
 real=$root/artifacts/programs/consul/bin/consul
 hosts s1=10.77.8.11 s2=10.77.8.12 s3=10.77.8.13 front=10.77.8.21 back=10.77.8.22
@@ -85,7 +86,7 @@ eventually "a server of Praetor is elected" leader "${others[@]}"
 run "$real" "$last"
 eventually "the server of Consul is back" output "^$last .*alive" on front consul members
 mesh_works "Praetor leads a server of Consul"
-eventually "a field that Consul lacks is refused" output MaxRequestHeadersKB fails write_newer_field
+eventually "a field that Consul lacks is rejected" output MaxRequestHeadersKB fails write_newer_field
 eventually "nothing prevents a downgrade" on front consul operator downgrade-check
 
 replace "$last"

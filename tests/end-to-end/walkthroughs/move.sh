@@ -32,7 +32,7 @@ for host in m3 m2; do
 done
 stop m1 TERM # It hands over first.
 eventually "a server of Praetor leads" output ' leader ' on m2 consul operator raft list-peers
-# As in recover.sh: a machine with much else to do must not cost a server its vote.
+# As in recover.sh: a host with much else to do must not cost a server its vote.
 eventually "autopilot tolerates a slow machine" on m2 consul operator autopilot set-config -last-contact-threshold=10s
 new m1
 eventually "all servers have moved" count 3 ' true ' on m2 consul operator raft list-peers

@@ -15,7 +15,7 @@ echo "CNI $name plugin v1.1.1"
 END
 done
 
-# start_nomad HOST [CONFIGURATION]: starts a development agent of Nomad on a machine, and waits until it can run jobs.
+# start_nomad HOST [CONFIGURATION]: starts a development agent of Nomad on a host, and waits until it can run jobs.
 start_nomad() {
   cat >"$work/files/nomad-$1.hcl" <<END
 client {

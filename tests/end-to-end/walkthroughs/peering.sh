@@ -35,7 +35,7 @@ eventually "west is connected again" output 'State: +ACTIVE' follow west 'peerin
 at west consul snapshot restore before.snap
 stop east KILL
 start_east east
-eventually "the old secret is refused" output 'Failure: .*invalid peering stream secret' follow west 'peering read'
+eventually "the old secret is rejected" output 'Failure: .*invalid peering stream secret' follow west 'peering read'
 follow east 'generate-token'
 follow west 'peering establish'
 eventually "a new token repairs that" output 'State: +ACTIVE' follow west 'peering read'

@@ -7,7 +7,8 @@ peers() { on r1 consul operator raft list-peers; }
 for host in r1 r2 r3; do server "$host"; done
 eventually "the cluster votes" count 3 ' true ' peers
 eventually "it takes writes" on r1 consul kv put kept 1
-# A server gets its vote after ten seconds of health. On a machine with much else to do, 200 ms without the leader are no illness.
+# A server gets its vote after ten seconds of health. On a host with much else to do, 200 ms without the leader are no
+# illness.
 on r1 consul operator autopilot set-config -last-contact-threshold=10s
 
 stop r3 KILL

@@ -15,7 +15,7 @@ guide docs/howto/move-from-consul.md
 follow s1 'migrate check'
 follow s1 'snapshot inspect'
 follow c1 'for the way back'
-eventually "the moved client agent answers" kept c1
+eventually "the moved client agent responds" kept c1
 follow s3 'wait until this server is a voter'
 eventually "the moved server votes" voters 3
 follow s1 downgrade-check

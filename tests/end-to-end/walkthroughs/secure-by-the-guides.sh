@@ -5,7 +5,7 @@ machines s1=10.0.0.11 s2=10.0.0.12 s3=10.0.0.13 c1=10.0.0.21
 servers="s1 s2 s3"
 all="$servers c1"
 
-# s1 is also the operator's machine, and the only one whose shell gets the management token.
+# s1 is also the operator's host, and the only one whose shell gets the management token.
 healthy() { count 4 alive at s1 consul members && output 'Failure Tolerance: +1' at s1 consul operator autopilot state; }
 restart() { for host in $all; do at "$host" systemctl restart consul; done; }
 roll() {
@@ -65,7 +65,7 @@ follow s1 builtin/dns
 follow "$all" 'dns-token.hcl /etc'
 eventually "the client agent, without the management token, is in the catalog" output '^c1 ' at s1 consul catalog nodes
 eventually "DNS finds the service" output '^10.0.0.21$' at c1 dig +short @127.0.0.1 -p 8600 web.service.consul
-eventually "a write without a token is refused" output 'Permission denied' fails at c1 consul kv put web/port 1
+eventually "a write without a token is rejected" output 'Permission denied' fails at c1 consul kv put web/port 1
 follow c1 '-resource key:web/port'
 follow s1 '-resource service:db' "s/3f1c/$(jq -r .AccessorID "$work/files/management.json")/"
 not_run acl-bootstrap-reset # The reader fills in the index and the leader; secure-with-acls.sh does so.
@@ -75,7 +75,7 @@ guide deploy/README.md
 for phrase in 'skopeo copy' 'docker compose'; do not_run "$phrase"; done # They need a container engine.
 for host in $all; do at "$host" rm /etc/consul.d/{tls,acl}.hcl; done
 roll secure.hcl
-eventually "secure.hcl refuses the write too" output 'Permission denied' fails at c1 consul kv put web/port 1
+eventually "secure.hcl rejects the write too" output 'Permission denied' fails at c1 consul kv put web/port 1
 for phrase in 'makes artifacts/publish/praetor' 'sh systemctl daemon-reload' 'docker build'; do not_run "$phrase"; done # See its "What is tested".
 followed
 

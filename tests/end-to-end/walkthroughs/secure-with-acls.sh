@@ -54,7 +54,7 @@ eventually "writes and DNS work" serves
 roll allow
 
 on s1 consul acl bootstrap -format=json >"$work/management.json"
-eventually "a second bootstrap is refused" refused 'no longer allowed' on c1 consul acl bootstrap
+eventually "a second bootstrap is rejected" refused 'no longer allowed' on c1 consul acl bootstrap
 eventually "the management token sees all members" count 4 alive admin c1 members
 
 for host in s1 s2 s3 c1; do
@@ -69,7 +69,7 @@ create dns -templated-policy=builtin/dns
 give c1 dns dns
 
 as web roll deny
-eventually "a write without a token is refused" refused 'Permission denied' on c1 consul kv put web/port 1
+eventually "a write without a token is rejected" refused 'Permission denied' on c1 consul kv put web/port 1
 eventually "no node is visible without a token" output '^\[\]$' on c1 curl -sf localhost:8500/v1/catalog/nodes
 for host in s1 s2 s3 c1; do eventually "$host updates its node" synced "$host" stage=deny; done
 eventually "the service is in the catalog" output '^web$' admin s2 catalog services
@@ -86,7 +86,7 @@ for name in web c1; do admin s1 acl token clone -accessor-id="$(accessor "$name"
 eventually "the service registers with a new token" as web-new on c1 consul services register -name=web -port=8080
 give c1 agent c1-new
 for name in web c1; do admin s1 acl token delete -accessor-id="$(accessor "$name")"; done
-eventually "the servers refuse the old token" refused 'ACL not found' as web on c1 consul kv get web/port
+eventually "the servers reject the old token" refused 'ACL not found' as web on c1 consul kv get web/port
 eventually "so does the client" refused 'ACL not found' as web on c1 consul info
 stop c1 TERM
 sed -i '/node_meta/s/deny/rotated/' "$work/acl.hcl"
@@ -101,7 +101,7 @@ echo "$index" >"$work/$leading/acl-bootstrap-reset"
 on s1 consul acl bootstrap -format=json >"$work/management.json"
 eventually "the reset works once" refused 'reset index' on s1 consul acl bootstrap
 eventually "the new management token deletes the lost one" admin s1 acl token delete -accessor-id="$(accessor lost)"
-eventually "the lost one is refused" refused 'ACL not found' as lost on s2 consul acl token list
+eventually "the lost one is rejected" refused 'ACL not found' as lost on s2 consul acl token list
 eventually "other tokens still work" output '^8080$' as web-new on c1 consul kv get web/port
 
 jq -r .SecretID "$work"/*.json >"$work/secrets"

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""Stands for systemctl on the machines of guides.bash: starts, stops and reloads a service. A service gets the user, the credential and the
-command of its installed unit. The agent's start ends with its READY=1, as under systemd. The output goes to the file in SERVICE_LOG."""
+"""Stands for systemctl on the hosts of guides.bash: starts, stops and reloads a service. A service gets the user, the
+credential and the command of its installed unit. The agent's start ends with its READY=1, as under systemd. The output
+goes to the file in SERVICE_LOG."""
 
 import contextlib
 import ctypes

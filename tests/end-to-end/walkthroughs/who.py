@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Shows where a connection arrives.
 
-who.py serve NAME PORT...             answers NAME:PORT on each port, by TCP and UDP, and by TCP over IPv6
-who.py tcp|udp ADDRESS PORT [USER]    prints the answer that a user gets
+who.py serve NAME PORT...             returns NAME:PORT on each port, by TCP and UDP, and by TCP over IPv6
+who.py tcp|udp ADDRESS PORT [USER]    prints the response that a user gets
 """
 
 import os

@@ -26,7 +26,7 @@ public sealed class EnvoyClient(XdsCall call, Node node)
         || type is ResourceType.Cluster or ResourceType.Listener
         || Wanted(type).Contains(name);
 
-    /// <summary>Answers a response.</summary>
+    /// <summary>Replies to a response.</summary>
     public async Task RespondAsync(DeltaDiscoveryResponse response, bool rejects = false)
     {
         var reply = new DeltaDiscoveryRequest { TypeUrl = response.TypeUrl, ResponseNonce = response.Nonce };

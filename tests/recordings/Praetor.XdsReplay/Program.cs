@@ -11,7 +11,7 @@ if (
 )
 {
     Console.Error.WriteLine(
-        "usage: Praetor.XdsReplay --binary FILE [--recordings FOLDER] [--differences FILE] [--only PATTERN,...] [--jobs N]"
+        "usage: Praetor.XdsReplay --binary FILE [--recordings DIRECTORY] [--differences FILE] [--only PATTERN,...] [--jobs N]"
     );
     return 2;
 }

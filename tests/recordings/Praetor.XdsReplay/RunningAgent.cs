@@ -9,7 +9,7 @@ namespace Praetor.XdsReplay;
 /// <summary>An agent in a process of its own, with the addresses of its configuration and free ports.</summary>
 public sealed class RunningAgent : IAsyncDisposable
 {
-    /// <summary>For anything that must happen: long enough for a debug build on a busy machine.</summary>
+    /// <summary>For anything that must happen: long enough for a debug build on a busy host.</summary>
     public static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(
         int.TryParse(Environment.GetEnvironmentVariable("XDS_WAIT_SECONDS"), out var seconds) ? seconds : 60
     );
@@ -95,14 +95,14 @@ public sealed class RunningAgent : IAsyncDisposable
 
     public int PortOf(string name) => (int)_config["ports"]![name]!;
 
-    /// <summary>Waits until it has a leader, an authority and its own node in the catalog.</summary>
+    /// <summary>Waits until it has a leader, a CA and its own node in the catalog.</summary>
     public async Task ReadyAsync()
     {
         await UntilAsync("/v1/connect/ca/roots", "BEGIN CERTIFICATE");
         await UntilAsync($"/v1/health/node/{_config["node_name"]}", "serfHealth");
     }
 
-    /// <summary>Repeats a GET until the answer has a text.</summary>
+    /// <summary>Repeats a GET until the response has a text.</summary>
     public async Task UntilAsync(string path, string text)
     {
         for (var waited = Stopwatch.StartNew(); waited.Elapsed < WaitMax && !Process.HasExited; await Task.Delay(10))
@@ -131,7 +131,7 @@ public sealed class RunningAgent : IAsyncDisposable
             throw new ReplayException($"the agent has ended with status {Process.ExitCode}\n{Log}");
         }
 
-        throw new ReplayException($"{path} has never answered {text}\n{Log}");
+        throw new ReplayException($"{path} has never returned {text}\n{Log}");
     }
 
     public async Task<(int Status, byte[] Body)> CallAsync(string method, string path, byte[]? body, string token)
@@ -149,7 +149,7 @@ public sealed class RunningAgent : IAsyncDisposable
     /// Makes a call as recordings have it: method, path, body, token, and the status that it must get or the text to
     /// wait for.
     /// </summary>
-    /// <returns>The body of the answer; nothing after a wait.</returns>
+    /// <returns>The body of the response; nothing after a wait.</returns>
     public async Task<byte[]> PlayAsync(JsonNode call)
     {
         var path = call["path"]!.ToString();

@@ -21,7 +21,7 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     private readonly Dictionary<(string Type, string Name), JsonNode?> _recorded = [];
     private readonly Dictionary<(string Type, string Name), JsonNode?> _sent = [];
 
-    // Fields of answers that later calls repeat, such as a peering's token.
+    // Fields of responses that later calls repeat, such as a peering's token.
     private readonly Dictionary<string, string> _saved = [];
 
     // The types of which the recorder has rejected the first response.
@@ -42,7 +42,7 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         var configs = ItemsOf(recording["agents"]).Select(static it => it["config"]!.AsObject()).ToList();
 
         // What an agent remembers of an earlier case must not reach the one response that is rejected, nor outlast a
-        // change of the authority.
+        // change of the CA.
         return
             configs is [var only]
             && _rejected.Count == 0
@@ -184,7 +184,7 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     {
         var message = resource.Resource_.Unpack(EnvoyJson.Types);
         return EnvoyRules.Validate(message, unpacks: true) is { } fault
-            ? throw new ReplayException($"Envoy would refuse {resource.Name}: {fault}")
+            ? throw new ReplayException($"Envoy would reject {resource.Name}: {fault}")
             : JsonNode.Parse(Formatter.Format(message));
     }
 

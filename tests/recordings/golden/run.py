@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Replays recorded requests against a Praetor binary and prints the share of answers that match, by owner.
+"""Replays recorded requests against a Praetor binary and prints the share of responses that match, by owner.
 
     run.py --binary PATH [--owner store ...] [--only SCENARIO ...] [--all] [--jobs N] [--raise-floor]
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""`BINARY template` with the programs that it serves: Debian's nginx by the guide, haproxy, a real Vault over time, and the machine. Needs root.
+"""`BINARY template` with the programs that it serves: Debian's nginx by the guide, haproxy, a real Vault over time, and
+the host. Needs root.
 
 programs.py BINARY [NAME ...]     the tests that `main` lists; by default all
 """
@@ -39,7 +40,7 @@ def expect(what, condition, seconds=cases.TIMEOUT):
 
 
 def serve(port, answer, headers=lambda request: {}):
-    """Answers every request with the body that `answer` makes of it."""
+    """Responds to every request with the body that `answer` makes of it."""
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
@@ -125,7 +126,7 @@ def nginx(bench, folder, stack):
         return open("/var/log/nginx/notices.log", encoding="utf-8").read().count(": reconfiguring")
 
     def change(command):
-        """The guide waits 200 ms. The bound leaves room for a busy machine."""
+        """The guide waits 200 ms. The bound leaves room for a busy host."""
         before = reloads()
         run(command)
         began = time.monotonic()
@@ -337,7 +338,7 @@ def machine(bench, folder, stack):
 
 
 def tls(bench, folder, stack):
-    """An agent that verifies its clients, with the authority as a file and as text, and with one that is not the agent's."""
+    """An agent that verifies its clients, with the CA as a file and as text, and with one that is not the agent's."""
     for command in (
         "ca create",
         "ca create -domain=other",
@@ -387,7 +388,8 @@ def staleness(bench, folder, stack):
 
 
 def syncs(bench, folder, stack):
-    """The new file is synced before it has its name, and its folder before the command runs. After a failed sync no command runs."""
+    """The new file is synced before it has its name, and its directory before the command runs. After a failed sync no
+    command runs."""
 
     def traced(*options):
         folder.write("out.txt", "old")
@@ -468,7 +470,8 @@ def certificate_parts(bench, folder, stack):
 
 
 def certificate_names(bench, folder, stack):
-    """https://github.com/hashicorp/consul-template/issues/1687: the names come from queries, which have no answers in the first pass.
+    """https://github.com/hashicorp/consul-template/issues/1687: the names come from queries, which have no responses in
+    the first pass.
     One changes while the process runs, and one between two processes."""
     bench.load("vault")
     template = '{{ with pkiCert "pki/issue/web" (printf "common_name=%sx.example.test" (file "name")) (printf "alt_names=%sx.example.test" (file "other")) }}{{ .Cert }}{{ end }}'

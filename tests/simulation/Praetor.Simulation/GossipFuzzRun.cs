@@ -63,7 +63,7 @@ internal sealed record GossipFuzzRun(int Count, int Seed)
         output.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Count} packets and streams, seed {Seed}: {fuzzes.Sum(it => it.Rejected)} refused, {fuzzes.Sum(it => it.Stepped)} for the core, none crashed; {fuzzes.Sum(it => it.Members)} members held at the end"
+                $"{Count} packets and streams, seed {Seed}: {fuzzes.Sum(it => it.Rejected)} rejected, {fuzzes.Sum(it => it.Stepped)} for the core, none crashed; {fuzzes.Sum(it => it.Members)} members held at the end"
             )
         );
 

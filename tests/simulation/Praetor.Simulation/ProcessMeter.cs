@@ -5,7 +5,7 @@ namespace Praetor.Simulation;
 /// <summary>What a process takes, as Linux counts it.</summary>
 internal sealed class ProcessMeter(int pid)
 {
-    /// <summary>The kernel's unit for processor time in /proc, on every machine there is.</summary>
+    /// <summary>The kernel's unit for processor time in /proc, on every host there is.</summary>
     private const int TicksPerSecond = 100;
 
     /// <summary>Its processor time and its memory now; null when it is gone.</summary>

@@ -9,9 +9,9 @@ using Praetor.TestKit.Metrics;
 namespace Praetor.PoolMember;
 
 /// <summary>
-/// What a test and the member say to each other: a line of standard input is a JSON array of words and is answered by
-/// one line of standard output, "= " and JSON. Events and questions that arrive are told in lines that begin with "! ".
-/// Questions are answered as the handler of a serf agent under test does.
+/// What a test and the member say to each other: a line of standard input is a JSON array of words, and the response is
+/// one line of standard output, "= " and JSON. Events and queries that arrive are told in lines that begin with "! ".
+/// Responds to queries as the handler of a serf agent under test does.
 /// </summary>
 internal sealed class Conversation(
     GossipPool pool,

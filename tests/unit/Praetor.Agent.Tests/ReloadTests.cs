@@ -61,7 +61,7 @@ public sealed class ReloadTests
             Assert.Equal([0, 21001, 0, 21000], agent.Local.View.LiveServices.Select(it => it.Service.Port));
         });
 
-    // The node's settings were in effect before a service or check was refused, and so were the definitions before it.
+    // The node's settings were in effect before a service or check was rejected, and so were the definitions before it.
     [Theory]
     [InlineData(
         """service { name = "bad", check { docker_container_id = "d", shell = "sh", args = ["x"], interval = "1s" } }""",

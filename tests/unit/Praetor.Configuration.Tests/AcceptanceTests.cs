@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Praetor.Configuration.Tests;
 
-/// <summary>What Consul accepts or refuses, and an earlier version of Praetor did not.</summary>
+/// <summary>What Consul accepts or rejects, and an earlier version of Praetor did not.</summary>
 public sealed class AcceptanceTests
 {
     private const string Bootstrap = "bootstrap = true: do not enable unless necessary";
@@ -153,7 +153,7 @@ public sealed class AcceptanceTests
         );
     }
 
-    /// <summary>Bug: these were accepted, and Consul refuses them.</summary>
+    /// <summary>Bug: these were accepted, and Consul rejects them.</summary>
     [Theory]
     [InlineData("primary_datacenter = \"west coast\"", "primary_datacenter")]
     [InlineData("client_addr = \"unix:///run/a\", ports { dns = -1 }", "client_addr")]

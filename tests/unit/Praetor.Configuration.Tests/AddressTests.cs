@@ -93,7 +93,7 @@ public sealed class AddressTests
     }
 
     /// <summary>
-    /// Bug: only the interface of the default route was seen. The values are those of Consul 1.7.3 on such a machine.
+    /// Bug: only the interface of the default route was seen. The values are those of Consul 1.7.3 on such a host.
     /// </summary>
     [Theory]
     [InlineData("", "GetPrivateInterfaces", "172.17.0.1 10.0.0.5 192.168.56.5 100.64.0.5 fd00::5")]
@@ -128,7 +128,7 @@ public sealed class AddressTests
     }
 
     /// <summary>
-    /// Bug: an address had to have all flags. The values are those of Consul 1.7.3 on such a machine.
+    /// Bug: an address had to have all flags. The values are those of Consul 1.7.3 on such a host.
     /// </summary>
     [Theory]
     [InlineData("exclude `flags` `loopback|link-local unicast`", "10.0.0.5 100.64.0.1 192.168.0.5 172.16.0.5")]
@@ -221,7 +221,7 @@ public sealed class AddressTests
     }
 
     /// <summary>
-    /// Bug: such a machine, offline or in a sandbox, was refused; Consul advertises its loopback address.
+    /// Bug: such a host, offline or in a sandbox, was rejected; Consul advertises its loopback address.
     /// </summary>
     [Fact]
     public void A_machine_without_a_network_advertises_its_loopback_address()
@@ -264,7 +264,7 @@ public sealed class AddressTests
     }
 
     /// <summary>
-    /// Bug: "bind_addr cannot be empty" was all that an operator read whose file sets it, on a machine without a
+    /// Bug: "bind_addr cannot be empty" was all that an operator read whose file sets it, on a host without a
     /// private address.
     /// </summary>
     [Theory]

@@ -34,7 +34,7 @@ public sealed class ConfigFuzzTests
     ];
 
     /// <summary>
-    /// Goal: no configuration, however odd, makes the loader throw: it is accepted or refused with a reason. Method:
+    /// Goal: no configuration, however odd, makes the loader throw: it is accepted or rejected with a reason. Method:
     /// values of a good one are replaced by odd ones, and characters damaged.
     /// </summary>
     [Fact]

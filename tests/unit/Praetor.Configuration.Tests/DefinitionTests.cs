@@ -167,7 +167,7 @@ public sealed class DefinitionTests
         Assert.Equal(error, outcome.ErrorText);
     }
 
-    /// <summary>Bug: refused, though Consul's documentation has such checks.</summary>
+    /// <summary>Bug: rejected, though Consul's documentation has such checks.</summary>
     [Fact]
     public void A_check_with_an_ID_needs_no_name() =>
         Assert.Equal(

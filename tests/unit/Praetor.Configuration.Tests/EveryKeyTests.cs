@@ -79,7 +79,7 @@ public sealed class EveryKeyTests
 
     /// <summary>
     /// Bug: some eighty keys were accepted and ignored. Each key is set on a client and on a server. Unless the agent
-    /// refuses it, it either warns that the key has no effect, or the key is declared to have one on such an agent and
+    /// rejects it, it either warns that the key has no effect, or the key is declared to have one on such an agent and
     /// changes the settings of one of the agent's parts.
     /// </summary>
     [Theory]
@@ -200,7 +200,7 @@ public sealed class EveryKeyTests
     private static bool IsDefaultOfRole(string path, bool isServer) =>
         path == (isServer ? "skip_leave_on_interrupt" : "leave_on_terminate");
 
-    /// <summary>What is said of keys that are known, and refused wherever they are set, or without others.</summary>
+    /// <summary>What is said of keys that are known, and rejected wherever they are set, or without others.</summary>
     private static string? GetRejection(string path) =>
         path switch
         {

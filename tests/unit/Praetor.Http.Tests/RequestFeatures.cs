@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Praetor.Http.Tests;
 
-/// <summary>A request without a connection, whose answer is discarded.</summary>
+/// <summary>A request without a connection, whose response is discarded.</summary>
 internal static class RequestFeatures
 {
     public static FeatureCollection Of(string method)

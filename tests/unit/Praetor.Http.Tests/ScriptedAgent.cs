@@ -32,7 +32,7 @@ using Xunit;
 
 namespace Praetor.Http.Tests;
 
-/// <summary>The whole HTTP API on a port of its own, over an agent whose server answers what a test says.</summary>
+/// <summary>The whole HTTP API on a port of its own, over an agent whose server returns what a test says.</summary>
 internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposable
 {
     private readonly Func<object, object> _response;
@@ -120,7 +120,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
         return _response(request) as RpcError;
     }
 
-    /// <summary>What the API answers.</summary>
+    /// <summary>What the API returns.</summary>
     public IReadOnlyList<Route> Routes { get; }
 
     /// <summary>What the server was asked.</summary>
@@ -144,7 +144,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     public HttpClient Client { get; } = new();
 
     /// <param name="config">The agent's configuration, beside <c>-dev</c>.</param>
-    /// <param name="response">What the server answers a request: a reply, or an error.</param>
+    /// <param name="response">The server's response to a request: a reply, or an error.</param>
     public static async Task<ScriptedAgent> StartAsync(string config, Func<object, object> response)
     {
         var agent = new ScriptedAgent(config, response);

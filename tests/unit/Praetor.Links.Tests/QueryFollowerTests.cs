@@ -6,7 +6,7 @@ using Xunit;
 namespace Praetor.Links.Tests;
 
 /// <summary>
-/// Goal: each query has the right index and time. Method: a script of answers in simulated time; null is an error.
+/// Goal: each query has the right index and time. Method: a script of responses in simulated time; null is an error.
 /// </summary>
 public sealed class QueryFollowerTests
 {
@@ -82,7 +82,7 @@ public sealed class QueryFollowerTests
         Assert.Equal([0, 0, 2, 4], Follow(follower, [1, 2, 3]).Select(static it => it.At));
     }
 
-    /// <summary>The queries that were sent, with their times in seconds: one more than there are answers.</summary>
+    /// <summary>The queries that were sent, with their times in seconds: one more than there are responses.</summary>
     private List<(ulong Index, double At)> Follow(QueryFollower follower, ulong?[] responses, int secondsEach = 0)
     {
         var requested = new List<(ulong Index, double At)>();

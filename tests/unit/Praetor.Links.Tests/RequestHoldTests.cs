@@ -9,7 +9,7 @@ namespace Praetor.Links.Tests;
 /// <summary>
 /// Goal: without a leader every request ends. A server holds a request for the same time as the agent that sends it, so
 /// each attempt of an agent takes a whole timeout (found by the recording cluster_no_quorum: a client agent never
-/// answered).
+/// served).
 /// </summary>
 public sealed class RequestHoldTests
 {

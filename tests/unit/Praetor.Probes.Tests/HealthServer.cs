@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Praetor.Probes.Tests;
 
-/// <summary>Answers gRPC calls, over HTTP/2 with or without TLS, with given bytes and a given code.</summary>
+/// <summary>Responds to gRPC calls, over HTTP/2 with or without TLS, with given bytes and a given code.</summary>
 internal sealed class HealthServer : IAsyncDisposable
 {
     private readonly WebApplication _server;

@@ -6,7 +6,7 @@ using System.Text.RegularExpressions;
 
 namespace Praetor.Probes.Tests;
 
-/// <summary>Answers each connection on a port of its own with given bytes, and keeps what it was sent.</summary>
+/// <summary>Responds to each connection on a port of its own with given bytes, and keeps what it was sent.</summary>
 internal sealed partial class LocalServer : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -14,7 +14,7 @@ internal sealed partial class LocalServer : IAsyncDisposable
     private readonly Func<string, string?> _response;
     private readonly Task _serving;
 
-    /// <param name="response">The answer to a request's head; null keeps the client waiting.</param>
+    /// <param name="response">The response to a request's head; null keeps the client waiting.</param>
     public LocalServer(Func<string, string?> response)
     {
         _response = response;
@@ -27,7 +27,7 @@ internal sealed partial class LocalServer : IAsyncDisposable
     public string? Request { get; private set; }
 
     /// <summary>
-    /// An answer with a length. The server closes each connection, and the client must not send another request on it.
+    /// A response with a length. The server closes each connection, and the client must not send another request on it.
     /// </summary>
     public static string Answer(string status, string body) =>
         $"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {Encoding.UTF8.GetByteCount(body)}\r\n\r\n{body}";
@@ -58,7 +58,7 @@ internal sealed partial class LocalServer : IAsyncDisposable
 
     /// <summary>
     /// Whether a body of ASCII text has not arrived completely. To close the connection before would reset it, and the
-    /// client might lose the answer.
+    /// client might lose the response.
     /// </summary>
     private static bool IsBodyMissing(string request)
     {

@@ -35,7 +35,7 @@ internal sealed class TlsServer : IAsyncDisposable
     /// <summary>The name in the last handshake; empty if there was none.</summary>
     public string AskedFor { get; private set; } = "";
 
-    /// <summary>What each request is answered with.</summary>
+    /// <summary>The response to each request.</summary>
     public string Answer { get; init; } = LocalServer.Answer("200 OK", "fine");
 
     /// <summary>The head of the last request.</summary>

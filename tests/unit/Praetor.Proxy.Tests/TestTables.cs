@@ -24,7 +24,7 @@ internal sealed class TestTables
         );
     }
 
-    /// <summary>Knows all of Envoy's messages, also those that the proxy refuses.</summary>
+    /// <summary>Knows all of Envoy's messages, also those that the proxy rejects.</summary>
     public static JsonParser Json { get; } =
         new(
             JsonParser.Settings.Default.WithTypeRegistry(
@@ -51,7 +51,7 @@ internal sealed class TestTables
             Resource_ = Any.Pack(message),
         };
 
-    /// <summary>Returns why it was refused; null if it is in force.</summary>
+    /// <summary>Returns why it was rejected; null if it is in force.</summary>
     public string? Put(string name, IMessage message) =>
         Tables.Apply(Any.Pack(message).TypeUrl, [ResourceOf(name, message)], []).SingleOrDefault();
 

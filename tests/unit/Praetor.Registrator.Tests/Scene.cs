@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Praetor.Registrator.Tests;
 
-/// <summary>The core on the machine of the recordings, with an agent that does what it is asked.</summary>
+/// <summary>The core on the host of the recordings, with an agent that does what it is asked.</summary>
 internal sealed class Scene(params string[] flags)
 {
     /// <summary>

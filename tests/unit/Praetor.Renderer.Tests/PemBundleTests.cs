@@ -30,7 +30,7 @@ public sealed class PemBundleTests
     public void Leaf_comes_first_and_each_certificate_once() =>
         Assert.Equal([Leaf, CA], PemBundle.Parse(CA + Leaf + CA + Leaf).Certificates.Select(static it => it.Pem));
 
-    /// <summary>Bug: a lone certificate of an authority was taken for the leaf.</summary>
+    /// <summary>Bug: a lone certificate of a CA was taken for the leaf.</summary>
     [Fact]
     public void Bundle_is_reusable_only_if_it_has_exactly_one_leaf_certificate_with_the_requested_name()
     {

@@ -4,7 +4,7 @@ using Xunit;
 namespace Praetor.Renderer.Tests;
 
 /// <summary>
-/// Bug: each pass deflated all answers, and each change uploaded them again although they were too large.
+/// Bug: each pass deflated all responses, and each change uploaded them again although they were too large.
 /// </summary>
 public sealed class PublishPaceTests
 {

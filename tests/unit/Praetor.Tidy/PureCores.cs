@@ -5,7 +5,8 @@ namespace Praetor.Tidy;
 
 /// <summary>
 /// A core is told the time and handed a <c>Random</c>; it does not wait, lock, log or do I/O. A list of banned symbols
-/// holds for a whole project, and cores share theirs with their drivers, so this rule goes by folder, and by the word
+/// holds for a whole project, and cores share theirs with their drivers, so this rule goes by directory, and by the
+/// word
 /// "Pure" in a file's documentation.
 /// </summary>
 public sealed partial class PureCores

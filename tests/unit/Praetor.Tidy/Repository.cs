@@ -7,7 +7,7 @@ internal static class Repository
 {
     public static string Root { get; } = FindRoot();
 
-    /// <summary>Every file of ours below a folder, by path relative to the root.</summary>
+    /// <summary>Every file of ours below a directory, by path relative to the root.</summary>
     public static IEnumerable<(string Path, string Text)> Files(string directory, params string[] endings) =>
         Directory
             .EnumerateFiles(Path.Combine(Root, directory), "*", SearchOption.AllDirectories)

@@ -14,7 +14,7 @@ public sealed partial class SurfaceTable
     private const string Core = "tests/support/surface/core.tsv";
     private const string Exception = "compatibility: ";
 
-    // It takes the keys from a table. It shows that a key is refused, warned of or reaches the settings, and not what
+    // It takes the keys from a table. It shows that a key is rejected, warned of or reaches the settings, and not what
     // it does there.
     private const string TestOfAllKeys = "Every_config_key_of_Consul_is_read_from_JSON_and_HCL_into_the_configuration";
 

@@ -26,7 +26,7 @@ internal sealed class GivenNodes(ConfigEntry[] entries)
     /// <summary>The hosts of the instances that each query finds.</summary>
     public string[] Hosts { get; init; } = [];
 
-    /// <summary>Answers the queries about peers; null for one that finds nothing.</summary>
+    /// <summary>Responds to the queries about peers; null for one that finds nothing.</summary>
     public Func<NodeKey, object?> Peers { get; init; } = _ => null;
 
     /// <summary>The queries that the token may not ask.</summary>

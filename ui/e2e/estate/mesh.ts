@@ -3,7 +3,7 @@ import { buildAgentUrl, type Estate, until } from './Estate';
 
 const upstreamPort = 9100;
 
-/** Calls api through the sidecar of web. Gives the version that has answered, or the status of a refusal. */
+/** Calls api through the sidecar of web. Gives the version that has responded, or the status of a rejection. */
 export async function callApi(mesh: Estate, path = '/') {
   const response = await fetch(`http://${mesh.agent('mesh-1').address}:${upstreamPort}${path}`);
   const text = await response.text();

@@ -20,7 +20,7 @@ export async function startNginx(host: string, locations: string) {
     env: { PATH: `${process.env.PATH}:/usr/sbin` },
   });
   const exited = once(nginx, 'exit');
-  await until('nginx answers', () => fetch(`http://${host}/`));
+  await until('nginx responds', () => fetch(`http://${host}/`));
   return async () => {
     nginx.kill('SIGKILL');
     await exited;

@@ -20,7 +20,7 @@ const failures: Record<string, object> = {
   'postgres-2': { Status: 'warning', Output: 'Replication lag is 48 s, above the limit of 30 s' },
 };
 
-/** Fills the estate with the services and keys of a small shop. Tests change only what they add themselves. */
+/** Fills the clusters with the services and keys of a small shop. Tests change only what they add themselves. */
 export async function seed(estate: Estate, metricsUrl: string) {
   await estate.send('POST', `${metricsUrl}/api/v1/import/prometheus`, requestCounts('payments'));
   await seedNodes(estate);

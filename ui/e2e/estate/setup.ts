@@ -18,7 +18,7 @@ const network = `127.${randomInt(100, 250)}.${randomInt(1, 250)}`;
 const metricsAddress = `${network}.9:8428`;
 const children: ChildProcess[] = [];
 
-/** Starts the estate once for all tests, and returns the function that stops it. */
+/** Starts the clusters once for all tests, and returns the function that stops it. */
 export default async function setup() {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -56,7 +56,7 @@ export default async function setup() {
   );
   for (const server of servers)
     await until(`${server} knows the leader of dc2`, () => estate.get(`http://${server}:8500/v1/status/leader?dc=dc2`));
-  await until('the metrics server answers', () => fetch(`http://${metricsAddress}/health`));
+  await until('the metrics server responds', () => fetch(`http://${metricsAddress}/health`));
   await seed(estate, `http://${metricsAddress}`);
   await seedSecured(estate.secured, await startProvider(`${estate.secured.url}/ui/oidc/callback`));
   await seedMesh(estate.mesh, (name, parameters) => start(name, binary, parameters));
@@ -86,7 +86,7 @@ function startAgent(name: string, host: number, role: object): Agent {
     retry_interval: '1s',
     retry_interval_wan: '1s',
     node_meta: { zone: `eu-west-1${'abc'[host % 3]}` },
-    // A busy machine must not make a member fail or a server unhealthy, and a killed server must stay listed.
+    // A busy host must not make a member fail or a server unhealthy, and a killed server must stay listed.
     gossip_lan: { suspicion_mult: 10 },
     autopilot: { last_contact_threshold: '5s', cleanup_dead_servers: false },
     ui_config: {

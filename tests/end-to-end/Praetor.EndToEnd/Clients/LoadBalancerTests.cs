@@ -6,7 +6,7 @@ namespace Praetor.EndToEnd.Clients;
 /// <summary>
 /// Goal: load balancers send requests to the healthy instances, all of them and no others. Method: haproxy asks the
 /// agent's DNS, and nginx is reloaded by the handler of a watch. Neither checks the instances, nor does it repeat a
-/// request that failed: what an instance that is gone would answer is seen.
+/// request that failed: what an instance that is gone would respond is seen.
 /// </summary>
 public sealed class LoadBalancerTests
 {
@@ -55,7 +55,7 @@ public sealed class LoadBalancerTests
         using var http = new HttpClient();
         http.DefaultRequestHeaders.ConnectionClose = true;
         await Eventually.HoldsAsync(
-            $"requests are answered by {wanted}",
+            $"requests are served by {wanted}",
             RequestAsync,
             responses => responses == wanted
         );

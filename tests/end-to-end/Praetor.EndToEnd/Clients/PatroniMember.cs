@@ -3,7 +3,7 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Clients;
 
 /// <summary>
-/// A machine with Patroni and PostgreSQL. It is a process namespace: killing it ends both at once, as a loss of power
+/// A host with Patroni and PostgreSQL. It is a process namespace: killing it ends both at once, as a loss of power
 /// does. Its user is not root, with whom PostgreSQL does not start.
 /// </summary>
 internal sealed class PatroniMember : IAsyncDisposable
@@ -25,7 +25,7 @@ internal sealed class PatroniMember : IAsyncDisposable
 
     /// <param name="name">Its name in the cluster.</param>
     /// <param name="agent">
-    /// Keeps the cluster's state and elects its leader. Its folder also has the member's files.
+    /// Keeps the cluster's state and elects its leader. Its directory also has the member's files.
     /// </param>
     public PatroniMember(string name, AgentProcess agent)
     {

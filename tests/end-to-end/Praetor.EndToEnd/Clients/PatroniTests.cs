@@ -29,7 +29,7 @@ public sealed class PatroniTests
         await LeaderPortAsync(agent, found => found == follower.Port);
         Assert.Equal("INSERT 0 1", await follower.QueryAsync("INSERT INTO orders VALUES (2)"));
 
-        // The machine comes back and follows.
+        // The host comes back and follows.
         leader.Start();
         await HasOrdersAsync(leader, "1\n2");
         Assert.Equal("t", await leader.QueryAsync("SELECT pg_is_in_recovery()"));

@@ -20,7 +20,7 @@ def report(*words):
 def beat():
     client, pause = consul.Consul(port=port), threading.Event()
     while True:
-        # ttl_pass of python-consul 0.7.1 sends GET, which Consul refuses since 1.0.
+        # ttl_pass of python-consul 0.7.1 sends GET, which Consul rejects since 1.0.
         client.http.put(CB.bool(), f"/v1/agent/check/pass/{check}")
         pause.wait(0.5)
 

@@ -5,7 +5,8 @@ namespace Praetor.EndToEnd.Cluster;
 
 /// <summary>
 /// Goal: the log lines that people search for and that their scripts wait for are Consul's, and appear when Consul
-/// writes them. Method: a server that waits for another one, then the second one, then a third that finds their group.
+/// writes them. Method: a server that waits for another one, then the second one, then a third that finds their
+/// cluster.
 /// </summary>
 public sealed class LogLineTests
 {
@@ -16,7 +17,8 @@ public sealed class LogLineTests
         await using var second = Server("s2", first);
         await using var third = Server("s3", first);
 
-        // 1. A server alone: it has started, and has no group to elect a leader in. The coordinate is first sent after
+        // 1. A server alone: it has started, and has no cluster to elect a leader in. The coordinate is first sent
+        // after
         //    15 s to 30 s.
         first.Start();
         await HasAsync(
@@ -33,7 +35,7 @@ public sealed class LogLineTests
         );
         Assert.DoesNotContain("election won", first.Process.Output, StringComparison.Ordinal);
 
-        // 2. Two servers bootstrap a group, and one of them leads.
+        // 2. Two servers bootstrap a cluster, and one of them leads.
         await second.StartAsync();
         await HasAsync(
             first,
@@ -46,7 +48,7 @@ public sealed class LogLineTests
         var leader = address == $"\"127.0.0.1:{first.ServerPort}\"" ? first : second;
         await HasAsync(leader, "election won", "entering leader state", "cluster leadership acquired");
 
-        // 3. A third server expects two as well, and must not bootstrap a group of its own.
+        // 3. A third server expects two as well, and must not bootstrap a cluster of its own.
         third.Start();
         await HasAsync(third, "Existing Raft peers reported by");
     }

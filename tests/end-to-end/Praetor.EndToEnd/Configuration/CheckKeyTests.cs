@@ -5,7 +5,7 @@ namespace Praetor.EndToEnd.Configuration;
 
 /// <summary>
 /// The keys of checks and services in configuration files, by what the agent then does. What each kind of check makes
-/// of an answer is tested with the probes.
+/// of a response is tested with the probes.
 /// </summary>
 public sealed class CheckKeyTests
 {

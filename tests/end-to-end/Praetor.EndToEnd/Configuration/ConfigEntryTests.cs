@@ -4,7 +4,7 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Configuration;
 
 /// <summary>
-/// Configuration entries over HTTP, with the answers of a recorded Consul 1.16.4 (golden scenario config_entries).
+/// Configuration entries over HTTP, with the responses of a recorded Consul 1.16.4 (golden scenario config_entries).
 /// </summary>
 public sealed class ConfigEntryTests : IAsyncLifetime
 {

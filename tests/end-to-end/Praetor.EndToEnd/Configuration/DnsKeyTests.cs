@@ -3,7 +3,7 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Configuration;
 
-/// <summary>The keys of <c>dns_config</c> that decide how old an answer may be.</summary>
+/// <summary>The keys of <c>dns_config</c> that decide how old a response may be.</summary>
 public sealed class DnsKeyTests
 {
     [Theory]

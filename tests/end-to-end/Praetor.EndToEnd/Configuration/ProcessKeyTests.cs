@@ -125,7 +125,7 @@ public sealed class ProcessKeyTests
             ["log_file"] = agent.DirectoryPath + "/",
             ["log_rotate_bytes"] = 1,
         });
-        // Root ignores the mode of a folder while it has this capability.
+        // Root ignores the mode of a directory while it has this capability.
         await agent.StartAsync(
             Environment.IsPrivilegedProcess ? ["setpriv", "--inh-caps=-all", "--bounding-set=-dac_override"] : []
         );

@@ -5,7 +5,7 @@ namespace Praetor.EndToEnd.Dns;
 
 /// <summary>
 /// Goal: the agent works with the resolvers that people put before it, and behind it. Method: unbound and dnsmasq send
-/// questions about <c>.consul</c> to the agent, whose recursor they are, and dig asks both sides.
+/// queries about <c>.consul</c> to the agent, whose recursor they are, and dig asks both sides.
 /// </summary>
 public sealed class ResolverTests
 {

@@ -8,7 +8,7 @@ namespace Praetor.EndToEnd.Durability;
 
 /// <summary>
 /// Goal: clients that ask for much and read nothing cannot take the agent's memory.
-/// Method: 20 MB of keys, many clients that never read their answer, and the agent's resident memory while others are
+/// Method: 20 MB of keys, many clients that never read their response, and the agent's resident memory while others are
 /// served.
 /// </summary>
 public sealed class SlowClientTests
@@ -36,7 +36,7 @@ public sealed class SlowClientTests
         var clients = Enumerable.Range(0, ClientCount).Select(_ => Ask(agent.HttpPort)).ToList();
         foreach (var client in clients)
         {
-            // The answer has begun: the agent now holds for this client whatever it will hold.
+            // The response has begun: the agent now holds for this client whatever it will hold.
             Assert.True(await client.ReceiveAsync(new byte[1]) > 0);
         }
 

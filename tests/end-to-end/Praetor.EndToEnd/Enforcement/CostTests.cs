@@ -7,16 +7,16 @@ using Usage = Praetor.EndToEnd.Enforcement.CostedAgents.Usage;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
-/// Goal: a caller without rights cannot make an agent or a server work, log or keep much, with one call or with many at
-/// once. Method: the <see cref="CostlyCalls"/> are sent, and what both processes spend is compared with bounds. None of
-/// the figures is wall time, so none depends on the machine's load.
+/// Goal: a caller without permissions cannot make an agent or a server work, log or keep much, with one call or with
+/// many at once. Method: the <see cref="CostlyCalls"/> are sent, and what both processes spend is compared with bounds.
+/// None of the figures is wall time, so none depends on the host's load.
 /// </summary>
 public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
 {
     // The client agent keeps the root certificates up to date for all anonymous clients, whatever their parameters are.
     private const int RootsQueries = 1;
 
-    // For all forms of one call together, in each process. Refusing the largest filter takes half of it; most calls
+    // For all forms of one call together, in each process. Rejecting the largest filter takes half of it; most calls
     // take far less.
     private const long AllocatedMax = 24 << 20;
     private const int LoggedMax = 64 * 1024;
@@ -112,8 +112,8 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
     }
 
     /// <summary>
-    /// Sends blocking queries, in each round until all wait or are refused. Returns the errors of those that were
-    /// refused.
+    /// Sends blocking queries, in each round until all wait or are rejected. Returns the errors of those that were
+    /// rejected.
     /// </summary>
     private async Task<IEnumerable<string>> HoldAsync(JsonCalls holder, int keyLength, int rounds, int callsEach)
     {
@@ -123,7 +123,7 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
         {
             calls.AddRange(Enumerable.Range(0, callsEach).Select(_ => holder.SendAsync("", "KVS.List", body)));
             await Eventually.HoldsAsync(
-                "every query waits or is refused",
+                "every query waits or is rejected",
                 agents.WaitingAsync,
                 waiting => waiting >= calls.Count(static it => !it.IsCompleted)
             );

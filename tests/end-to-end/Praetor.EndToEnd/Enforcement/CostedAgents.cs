@@ -11,7 +11,7 @@ namespace Praetor.EndToEnd.Enforcement;
 /// </summary>
 public sealed class CostedAgents : IAsyncLifetime
 {
-    /// <summary>The memory that the server believes it has, so that its limits do not depend on the machine.</summary>
+    /// <summary>The memory that the server believes it has, so that its limits do not depend on the host.</summary>
     internal const long ServerMemory = 1L << 30;
 
     internal AgentProcess Server { get; } =
@@ -125,7 +125,7 @@ public sealed class CostedAgents : IAsyncLifetime
 
     /// <summary>What a process has spent.</summary>
     /// <param name="Allocated">Bytes, also those that were collected since.</param>
-    /// <param name="Processor">Its time on all processors, to which other processes on the machine add nothing.</param>
+    /// <param name="Processor">Its time on all processors, to which other processes on the host add nothing.</param>
     /// <param name="PeakMemory">The most bytes that it had resident.</param>
     internal readonly record struct Usage(long Allocated, TimeSpan Processor, long PeakMemory)
     {

@@ -10,8 +10,8 @@ namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
 /// Every row of permissions.txt, which has every HTTP route and RPC method, every gRPC call and every kind of DNS
-/// question. Each is sent without a token, as it is and with costly parameters, names and bodies, on connections of its
-/// own.
+/// DNS query. Each is sent without a token, as it is and with costly parameters, names and bodies, on connections of
+/// its own.
 /// </summary>
 internal sealed partial class CostlyCalls(CostedAgents agents)
 {
@@ -157,7 +157,7 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
     }
 
     /// <summary>
-    /// What a source file declares, so that a new call or kind of question is tested too, or fails the test.
+    /// What a source file declares, so that a new call or kind of DNS query is tested too, or fails the test.
     /// </summary>
     private static List<string> Declared(string file, string pattern)
     {

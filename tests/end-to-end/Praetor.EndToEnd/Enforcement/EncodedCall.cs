@@ -6,10 +6,10 @@ using Praetor.Model.Rpc;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
-/// Answers a call that has arrived as bytes: decodes it, calls the method and appends the encoded reply. The result is
-/// why the call failed, or null if it succeeded.
+/// Responds to a call that has arrived as bytes: decodes it, calls the method and appends the encoded reply. The result
+/// is why the call failed, or null if it succeeded.
 /// </summary>
-/// <param name="link">Answers the call.</param>
+/// <param name="link">Responds to the call.</param>
 /// <param name="request">The encoded request; read before the first wait.</param>
 /// <param name="reply">Receives the encoded reply; nothing in case of an error.</param>
 /// <param name="cancellationToken">Cancelled when the caller disconnects.</param>

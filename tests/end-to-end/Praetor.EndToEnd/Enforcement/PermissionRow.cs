@@ -50,7 +50,7 @@ internal sealed record PermissionRow(string Line)
 
     private string[] Permissions => _columns[1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>All rights there are, except that this one and its substitutes are one level too low.</summary>
+    /// <summary>All permissions there are, except that this one and its substitutes are one level too low.</summary>
     public IEnumerable<string> AllBut(string right)
     {
         var lowered = Permissions

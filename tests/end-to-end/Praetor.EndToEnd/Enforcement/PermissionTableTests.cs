@@ -5,9 +5,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
-/// Sends every row of permissions.txt with seven kinds of token: none, one that has everything but a needed right, an
-/// expired one, a deleted one and a local one of another datacenter, after which nothing may have changed; then one
-/// with only the needed rights, and a management token.
+/// Sends every row of permissions.txt with seven kinds of token: none, one that has everything but a needed permission,
+/// an expired one, a deleted one and a local one of another datacenter, after which nothing may have changed; then one
+/// with only the needed permissions, and a management token.
 /// </summary>
 [Collection(nameof(GuardedEstate))]
 public sealed partial class PermissionTableTests(GuardedEstate estate)
@@ -150,7 +150,7 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
 
     private async Task CheckAllowedAsync(AgentProcess agent, PermissionRow row, string kind, string secret)
     {
-        // These two fail while a busy machine delays a member.
+        // These two fail while a busy host delays a member.
         var reply = row.Call is "GET /v1/operator/keyring?local-only=true" or "GET /v1/operator/autopilot/health"
             ? await agent.UntilAsync(secret, row.Call, static it => it.Status is not (429 or 500))
             : await SendAsync(agent, row, secret);

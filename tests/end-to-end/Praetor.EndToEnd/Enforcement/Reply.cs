@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.EndToEnd.Enforcement;
 
-/// <summary>The answer to an HTTP request or an RPC.</summary>
+/// <summary>The response to an HTTP request or an RPC.</summary>
 /// <param name="Status">For an RPC: 200, 403 for an error about the token, and 500 for any other.</param>
 /// <param name="Text">The body, or the error.</param>
 /// <param name="IsFiltered">Whether it says that access control left something out.</param>

@@ -33,7 +33,7 @@ internal sealed partial class RowSubjects(AgentProcess agent, string node)
             "$node" => node,
             "$jwt" => _jwt,
             "$csr" => SigningRequest(null),
-            // The trust domain is checked after the rights, and is replaced for an agent.
+            // The trust domain is checked after the permissions, and is replaced for an agent.
             "$csrservice" => SigningRequest("ns/default/dc/dc1/svc/billing"),
             "$csragent" => SigningRequest("agent/client/dc/dc1/id/ext"),
             "$csrgateway" => SigningRequest("gateway/mesh/dc/dc1"),

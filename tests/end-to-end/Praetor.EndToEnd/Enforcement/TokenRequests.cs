@@ -52,14 +52,14 @@ internal static class TokenRequests
 
         public Task<Reply> UntilAsync(string token, string call, Func<Reply, bool> isWanted, string body = "") =>
             Eventually.HoldsAsync(
-                $"{call} has the expected answer",
+                $"{call} has the expected response",
                 () => agent.SendAsync(token, call, body),
                 isWanted
             );
 
         /// <summary>
-        /// A token with one policy. Each right is <c>resource:level</c> or <c>resource:level:name</c>; <c>*</c> ends a
-        /// prefix.
+        /// A token with one policy. Each permission is <c>resource:level</c> or <c>resource:level:name</c>; <c>*</c>
+        /// ends a prefix.
         /// </summary>
         public async Task<IssuedToken> IssueAsync(params IEnumerable<string> permissions)
         {

@@ -13,7 +13,7 @@ public sealed class RemoteExecTests
         await agent.StartAsync();
         await using var exec = Program.Start(
             Repository.Binary,
-            // A busy machine needs more than Consul's two seconds.
+            // A busy host needs more than Consul's two seconds.
             ["exec", $"-http-addr=127.0.0.1:{agent.HttpPort}", "-wait=10s", "echo out; echo err >&2; exit 7"]
         );
         await exec.ExitedAsync(TimeSpan.FromMinutes(2));

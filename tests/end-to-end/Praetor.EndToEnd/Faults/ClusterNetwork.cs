@@ -10,7 +10,7 @@ namespace Praetor.EndToEnd.Faults;
 /// </summary>
 internal sealed class ClusterNetwork : IAsyncDisposable
 {
-    // No machine has this address, so the bridge drops what is sent to it, as a broken cable would.
+    // No host has this address, so the bridge drops what is sent to it, as a broken cable would.
     private const string NobodysMac = "02:00:00:00:00:ff";
 
     private readonly List<Program> _namespaces = [];

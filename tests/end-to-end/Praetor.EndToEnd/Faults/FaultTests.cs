@@ -8,14 +8,14 @@ namespace Praetor.EndToEnd.Faults;
 /// <summary>
 /// Goal: whatever happens to processes, disks and network, clients cannot tell three servers from one correct machine,
 /// and all servers end with the same state. Method: concurrent clients record what they see while one fault follows the
-/// other; the history must be linearizable. Each fault lasts until clients have gone on writing, so that a slow machine
+/// other; the history must be linearizable. Each fault lasts until clients have gone on writing, so that a slow host
 /// makes the test longer and not different.
 /// </summary>
 public sealed class FaultTests
 {
     private const int Clients = 8;
 
-    /// <summary>How many operations are answered during and after a fault. Half of them are writes.</summary>
+    /// <summary>How many operations get a response during and after a fault. Half of them are writes.</summary>
     private const int AnswersMin = 100;
 
     /// <summary>After this time no further fault begins, but a full run has each kind once at least.</summary>
@@ -111,7 +111,9 @@ public sealed class FaultTests
         }
     }
 
-    /// <summary>Waits until clients have been answered, which takes a majority for each of their operations.</summary>
+    /// <summary>
+    /// Waits until clients have received responses, which takes a majority for each of their operations.
+    /// </summary>
     private static async Task GoesOnAsync(ClientLoad load, string when)
     {
         var before = load.History.Answers;
@@ -119,7 +121,7 @@ public sealed class FaultTests
         for (var wanted = AnswersMin / 10; wanted <= AnswersMin; wanted += AnswersMin / 10)
         {
             await Eventually.HoldsAsync(
-                $"clients are answered {when}",
+                $"clients get responses {when}",
                 () => Task.FromResult(load.History.Answers - before),
                 responses => responses >= wanted
             );

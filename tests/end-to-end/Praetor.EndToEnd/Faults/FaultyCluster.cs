@@ -33,7 +33,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
     /// <summary>Prepares servers that <see cref="StartAsync()"/> starts.</summary>
     public static async Task<FaultyCluster> CreateAsync() => new(await ClusterNetwork.CreateAsync(Count));
 
-    /// <summary>Starts all servers, which found a group, and registers a node for the clients.</summary>
+    /// <summary>Starts all servers, which found a cluster, and registers a node for the clients.</summary>
     public async Task StartAsync()
     {
         await StartAsync(Enumerable.Range(0, Count));
@@ -50,7 +50,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
 
     /// <summary>
     /// The server that leads, once all servers are voters again: the leader removes a server that failed from the
-    /// group, and a fault of a second one would then leave no majority.
+    /// cluster, and a fault of a second one would then leave no majority.
     /// </summary>
     public async Task<int> LeaderAsync()
     {
@@ -124,7 +124,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// The first leader of a loaded machine may lose its leadership at once, and then the write is repeated.
+    /// The first leader of a loaded host may lose its leadership at once, and then the write is repeated.
     /// </summary>
     private async Task<bool> TryPutAsync(string path, string body)
     {

@@ -4,7 +4,8 @@ namespace Praetor.EndToEnd.Golden;
 
 /// <summary>
 /// Goal: clients cannot tell the agent from a real Consul.
-/// Method: recorded requests replayed against the binary; the share of matching answers must not fall below its floor.
+/// Method: recorded requests replayed against the binary; the share of matching responses must not fall below its
+/// floor.
 /// </summary>
 public sealed class GoldenTests
 {

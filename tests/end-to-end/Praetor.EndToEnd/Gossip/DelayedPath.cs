@@ -5,9 +5,9 @@ using System.Threading.Channels;
 namespace Praetor.EndToEnd.Gossip;
 
 /// <summary>
-/// An address in front of a member's, by way of which packets come later, and streams come at once. Answers do not pass
-/// it:
-/// they go to the address that who asks has written into its question.
+/// An address in front of a member's, by way of which packets come later, and streams come at once. Responses do not
+/// pass it:
+/// they go to the address that who asks has written into its query.
 /// </summary>
 internal sealed class DelayedPath : IAsyncDisposable
 {

@@ -8,7 +8,7 @@ using Praetor.TestKit.Fuzzing;
 namespace Praetor.EndToEnd.Gossip;
 
 /// <summary>
-/// Goal: whatever a peer sends over real sockets, a running pool refuses it, holds no more memory for it, and goes on.
+/// Goal: whatever a peer sends over real sockets, a running pool rejects it, holds no more memory for it, and goes on.
 /// Method: thousands of broken forms of what real nodes sent, as packets and as streams, at both of two members.
 /// </summary>
 public sealed class HostilePeerTests

@@ -26,7 +26,7 @@ internal interface IPoolMember : IAsyncDisposable
     /// <summary>What it logged.</summary>
     string Log { get; }
 
-    /// <summary>Starts it, for the first time or again with the same flags, and waits until it answers.</summary>
+    /// <summary>Starts it, for the first time or again with the same flags, and waits until it responds.</summary>
     Task StartAsync();
 
     /// <summary>kill -9.</summary>
@@ -58,7 +58,7 @@ internal interface IPoolMember : IAsyncDisposable
 /// <summary>A member as another sees it.</summary>
 internal sealed record SeenMember(string Status, string Address, IReadOnlyDictionary<string, string> Tags);
 
-/// <summary>A question to a pool.</summary>
+/// <summary>A query to a pool.</summary>
 internal sealed record Question(string Name, string Payload)
 {
     public int Relays { get; init; }
@@ -69,7 +69,7 @@ internal sealed record Question(string Name, string Payload)
     public IReadOnlyList<string> Tags { get; init; } = [];
 }
 
-/// <summary>What came of a question: the names of both, in order, and what was answered.</summary>
+/// <summary>What came of a query: the names of both, in order, and the responses.</summary>
 internal sealed record SeenAnswers(IReadOnlyList<string> Acks, SortedDictionary<string, string> Answers);
 
 /// <summary>What to do with keys.</summary>

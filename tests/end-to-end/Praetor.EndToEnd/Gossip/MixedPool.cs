@@ -11,7 +11,7 @@ internal sealed class MixedPool : IAsyncDisposable
 
     public IReadOnlyList<IPoolMember> Members => _members;
 
-    /// <summary>A file of the pool's folder.</summary>
+    /// <summary>A file of the pool's directory.</summary>
     public string PathOf(string name) => Path.Combine(_directory, name);
 
     /// <summary>Starts a member that knows no other yet.</summary>

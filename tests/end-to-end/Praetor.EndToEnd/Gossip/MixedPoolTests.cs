@@ -82,7 +82,7 @@ public sealed class MixedPoolTests
         }
     }
 
-    /// <summary>What some fire reaches all, and what they ask is answered by all, with and without relays.</summary>
+    /// <summary>What some fire reaches all, and all respond to their queries, with and without relays.</summary>
     private static async Task TalkAsync(MixedPool pool, IPoolMember[] speakers)
     {
         var names = pool.Members.Select(static it => it.Name).Order(StringComparer.Ordinal).ToArray();
@@ -97,7 +97,7 @@ public sealed class MixedPoolTests
         {
             // Gossip can miss a member by chance, and a query is not repeated.
             await pool.HoldsAsync(
-                $"all answer {speaker.Name} with {relays} relays",
+                $"all respond to {speaker.Name} with {relays} relays",
                 () => speaker.QueryAsync(new Question("who", "all") { Relays = relays }),
                 responses =>
                     responses.Acks.SequenceEqual(names)

@@ -18,7 +18,7 @@ internal sealed class OwnMember : IPoolMember
     private readonly string[] _flags;
     private readonly ConcurrentQueue<string> _happened = new();
 
-    // Answers come in the order of questions: one asks at a time.
+    // Responses come in the order of requests: one request at a time.
     private readonly SemaphoreSlim _turn = new(1);
     private Channel<string> _responses = Channel.CreateUnbounded<string>();
     private Program? _program;
@@ -121,7 +121,7 @@ internal sealed class OwnMember : IPoolMember
         return response.GetValueKind() == JsonValueKind.Number ? response.GetValue<double>() : null;
     }
 
-    /// <summary>How many packets and streams it has refused, and what it holds of memory.</summary>
+    /// <summary>How many packets and streams it has rejected, and what it holds of memory.</summary>
     public async Task<(long Rejected, long Bytes)> MeasureAsync()
     {
         var response = await RequestAsync("measure");
@@ -183,7 +183,7 @@ internal sealed class OwnMember : IPoolMember
         }
         catch (Exception missing) when (missing is OperationCanceledException or ChannelClosedException)
         {
-            throw new TimeoutException($"{Name} has not answered:\n{Log}", missing);
+            throw new TimeoutException($"{Name} has not responded:\n{Log}", missing);
         }
     }
 

@@ -6,7 +6,7 @@ namespace Praetor.EndToEnd.Gossip;
 
 /// <summary>
 /// Debian's serf agent, asked by its own command line. It has the pace of a LAN, as ours: the local profile gives a
-/// stream one second, which a busy machine does not keep, and tells two others of a thing, so that of six one often
+/// stream one second, which a busy host does not keep, and tells two others of a thing, so that of six one often
 /// does not hear.
 /// </summary>
 internal sealed class SerfAgent : IPoolMember
@@ -76,7 +76,7 @@ internal sealed class SerfAgent : IPoolMember
             ]
         );
         await Eventually.HoldsAsync(
-            $"{Name} answers",
+            $"{Name} responds",
             async () =>
             {
                 Assert.False(_program.HasExited, $"{Name} ended:\n{Log}");
@@ -188,7 +188,7 @@ internal sealed class SerfAgent : IPoolMember
         }
     }
 
-    /// <summary>What serf's own check of the network says: whether all members answer it.</summary>
+    /// <summary>What serf's own check of the network says: whether all members respond to it.</summary>
     public async Task<string> ReachabilityAsync()
     {
         await using var requested = await EndedAsync(["reachability"]);

@@ -3,7 +3,7 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Grpc;
 
-/// <summary>A subscription as a real Consul answered it, with what was done before and meanwhile.</summary>
+/// <summary>A subscription as a real Consul served it, with what was done before and meanwhile.</summary>
 /// <param name="Before">HTTP requests before the subscription.</param>
 /// <param name="Request">The request message in hex.</param>
 /// <param name="During">HTTP requests while it was open.</param>

@@ -69,7 +69,8 @@ public sealed partial class RecordedSubscriptionTests
             }
         }
 
-        // Subjects, topics and datacenters of all kinds, refusals included. Token and rights are not checked here.
+        // Subjects, topics and datacenters of all kinds, rejections included. Token and permissions are not checked
+        // here.
         foreach (var row in Recorded.Keys.Where(static row => row is (>= 8 and <= 23 and not (16 or 21)) or 59))
         {
             await ReplayAsync(agent, row);
@@ -132,7 +133,7 @@ public sealed partial class RecordedSubscriptionTests
     }
 
     /// <summary>
-    /// The requests that change the catalog; the others are about rights, snapshots and configuration entries.
+    /// The requests that change the catalog; the others are about permissions, snapshots and configuration entries.
     /// </summary>
     private static IEnumerable<string> OfCatalog(IEnumerable<string> lines) =>
         lines.Where(static line =>

@@ -8,7 +8,7 @@ namespace Praetor.EndToEnd.Input;
 /// <summary>
 /// Goal: no route can be made to fail by what it is sent.
 /// Method: each method of each route in tests/support/routes.md gets each fault. A route that reads the faulty part
-/// answers with the status of the fault; one that does not read it answers as without the fault. What was refused is
+/// responds with the status of the fault; one that does not read it responds as without the fault. What was rejected is
 /// sent once more to an agent at rest, whose state must stay the same.
 /// </summary>
 public sealed partial class BadInputTests
@@ -52,7 +52,7 @@ public sealed partial class BadInputTests
         Assert.All(
             Fault.OfBodies.Concat(Fault.OfParameters),
             fault =>
-                Assert.True(rejected.Count(request => request.Fault == fault) > 5, $"{fault.Name} is hardly refused")
+                Assert.True(rejected.Count(request => request.Fault == fault) > 5, $"{fault.Name} is hardly rejected")
         );
         await NothingChangesAsync(agent, address, rejected);
         Assert.InRange(Resident(agent), 1, ResidentMax);
@@ -98,7 +98,8 @@ public sealed partial class BadInputTests
     }
 
     /// <summary>
-    /// Some routes refuse a request before they read its body if access control is off, or if the token lacks a right.
+    /// Some routes reject a request before they read its body if access control is off, or if the token lacks a
+    /// permission.
     /// </summary>
     private static JsonObject WithAllPermissions() =>
         new()
@@ -131,7 +132,7 @@ public sealed partial class BadInputTests
             }
 
             var after = await StateAsync(agent);
-            Assert.True(before == after, $"A refused {route.Key} changed the state:\n{before}\n{after}");
+            Assert.True(before == after, $"A rejected {route.Key} changed the state:\n{before}\n{after}");
         }
     }
 
@@ -172,7 +173,7 @@ public sealed partial class BadInputTests
     private static async Task<string> StateAsync(AgentProcess agent)
     {
         using var hashes = await agent.Http.PutAsync("/v1/praetor/state-hash", null);
-        var servers = JsonNode.Parse(await hashes.Content.ReadAsStringAsync())!["Servers"]!; // Or it fails, with the answer.
+        var servers = JsonNode.Parse(await hashes.Content.ReadAsStringAsync())!["Servers"]!; // Or it fails, with the response.
         var services = await agent.Http.GetStringAsync("/v1/agent/services");
         return $"{servers[0]!["Hash"]} {services} {await agent.Http.GetStringAsync("/v1/agent/checks")}";
     }

@@ -4,12 +4,12 @@ namespace Praetor.EndToEnd.Input;
 
 /// <summary>Something that is wrong with a request, whatever its route.</summary>
 /// <param name="Name">Names it in failures.</param>
-/// <param name="Status">How a route that reads the faulty part answers.</param>
+/// <param name="Status">How a route that reads the faulty part returns.</param>
 internal sealed record Fault(string Name, int Status)
 {
     private const int Megabyte = 1024 * 1024;
 
-    // Far more than any limit of a body: an agent that answers only afterwards reads without end.
+    // Far more than any limit of a body: an agent that responds only afterwards reads without end.
     private const int EndlessParts = 64;
 
     private static readonly byte[] Spaces = Encoding.ASCII.GetBytes(new string(' ', Megabyte));

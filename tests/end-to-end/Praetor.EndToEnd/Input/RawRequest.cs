@@ -6,24 +6,24 @@ using System.Text.RegularExpressions;
 
 namespace Praetor.EndToEnd.Input;
 
-/// <summary>The status of an answer, and the text that was sent with it in one piece.</summary>
+/// <summary>The status of a response, and the text that was sent with it in one piece.</summary>
 internal readonly record struct RawAnswer(int Status, string Text);
 
 /// <summary>
-/// One request, byte for byte on a connection of its own: an HTTP client would refuse to send most of what is sent
-/// here, and reads no answer before it has sent its whole body.
+/// One request, byte for byte on a connection of its own: an HTTP client would not send most of what is sent
+/// here, and reads no response before it has sent its whole body.
 /// </summary>
 /// <param name="Method">The method.</param>
 /// <param name="Target">Path and parameters, as sent.</param>
 /// <param name="Fault">What is wrong with it.</param>
 internal sealed partial record RawRequest(string Method, string Target, Fault Fault)
 {
-    // An answer that takes longer is a hang. A loaded machine needs seconds for a few of thousands of requests.
+    // A response that takes longer is a hang. A loaded host needs seconds for a few of thousands of requests.
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(30);
 
-    /// <summary>Sends it and reads the answer, while the body is still being sent.</summary>
-    /// <exception cref="IOException">The connection was closed without an answer.</exception>
-    /// <exception cref="OperationCanceledException">No answer came.</exception>
+    /// <summary>Sends it and reads the response, while the body is still being sent.</summary>
+    /// <exception cref="IOException">The connection was closed without a response.</exception>
+    /// <exception cref="OperationCanceledException">No response came.</exception>
     public async Task<RawAnswer> SendAsync(IPEndPoint agent)
     {
         using var client = new TcpClient();
@@ -58,8 +58,8 @@ internal sealed partial record RawRequest(string Method, string Target, Fault Fa
         }
         catch (Exception closed) when (closed is IOException or OperationCanceledException)
         {
-            // The agent need not read the whole body before it answers; whether it answered is seen where the answer is
-            // read.
+            // The agent need not read the whole body before it responds; whether it responded is seen where the
+            // response is read.
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed partial record RawRequest(string Method, string Target, Fault Fa
             }
 
             var more = await stream.ReadAsync(read.AsMemory(length), cancellationToken);
-            length += more > 0 ? more : throw new IOException($"closed without an answer, after {length} bytes");
+            length += more > 0 ? more : throw new IOException($"closed without a response, after {length} bytes");
         }
     }
 

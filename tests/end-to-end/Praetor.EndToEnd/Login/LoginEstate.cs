@@ -28,7 +28,7 @@ public sealed class LoginEstate : IAsyncLifetime
 
     internal int AwsPort { get; } = Ports.Free();
 
-    /// <summary>The authority of the Kubernetes API server, as PEM.</summary>
+    /// <summary>The CA of the Kubernetes API server, as PEM.</summary>
     internal string CA { get; private set; } = "";
 
     public async ValueTask InitializeAsync()

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.EndToEnd.Processes;
 
-/// <summary>A real agent, in a process and folder of its own, on free ports of the loopback.</summary>
+/// <summary>A real agent, in a process and directory of its own, on free ports of the loopback.</summary>
 internal sealed class AgentProcess : IAsyncDisposable
 {
     private readonly HttpClient _http;
@@ -77,7 +77,7 @@ internal sealed class AgentProcess : IAsyncDisposable
         _program = Program.Start(command.First(), command.Skip(1), DirectoryPath);
     }
 
-    /// <summary>Starts it and waits until it knows a leader and answers.</summary>
+    /// <summary>Starts it and waits until it knows a leader and responds.</summary>
     public async Task StartAsync(params string[] wrapper)
     {
         Start(wrapper);
@@ -104,7 +104,7 @@ internal sealed class AgentProcess : IAsyncDisposable
     }
 
     public async Task<JsonNode> GetJsonAsync(string path) =>
-        JsonNode.Parse(await _http.GetStringAsync(path)) ?? throw new JsonException($"GET {path} answered null");
+        JsonNode.Parse(await _http.GetStringAsync(path)) ?? throw new JsonException($"GET {path} returned null");
 
     public async ValueTask DisposeAsync()
     {

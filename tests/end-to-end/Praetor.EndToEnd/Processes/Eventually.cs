@@ -3,11 +3,13 @@ namespace Praetor.EndToEnd.Processes;
 /// <summary>Waits for a level, never for a time.</summary>
 internal static class Eventually
 {
-    // Generous: a loaded machine is slow, and a test that passes never waits for it.
+    // Generous: a loaded host is slow, and a test that passes never waits for it.
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Asks until the answer is as wanted; the failure says what did not happen and the last answer.</summary>
+    /// <summary>
+    /// Asks until the response is as wanted; the failure says what did not happen and the last response.
+    /// </summary>
     public static async Task<T> HoldsAsync<T>(string what, Func<Task<T>> request, Func<T, bool> isWanted)
     {
         using var deadline = new CancellationTokenSource(Limit);
@@ -34,6 +36,6 @@ internal static class Eventually
             await pause.WaitForNextTickAsync(CancellationToken.None);
         }
 
-        throw new TimeoutException($"Never happened: {what}. The last answer: {last}");
+        throw new TimeoutException($"Never happened: {what}. The last response: {last}");
     }
 }

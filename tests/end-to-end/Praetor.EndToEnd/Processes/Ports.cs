@@ -15,7 +15,7 @@ internal static class Ports
     private const int First = 10_000;
     private const int Last = 15_000;
 
-    // Another run on the same machine begins elsewhere.
+    // Another run on the same host begins elsewhere.
     private static int Given = First + Environment.ProcessId * 97 % (Last - First);
 
     /// <summary>A port that is free for TCP and UDP, and that no other test has been given.</summary>

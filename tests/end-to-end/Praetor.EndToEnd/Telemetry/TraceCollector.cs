@@ -6,7 +6,7 @@ using Praetor.TestKit.Wire;
 namespace Praetor.EndToEnd.Telemetry;
 
 /// <summary>
-/// A collector of OpenTelemetry that keeps the spans it gets over HTTP. It answers everything else with 404.
+/// A collector of OpenTelemetry that keeps the spans it gets over HTTP. It responds to everything else with 404.
 /// </summary>
 internal sealed class TraceCollector : IAsyncDisposable
 {

@@ -4,7 +4,7 @@ namespace Praetor.EndToEnd.Tls;
 
 /// <summary>
 /// Goal: the files of <c>tls ca create</c> and <c>tls cert create</c> are good for any TLS library, and their keys are
-/// private. Method: the commands in an empty folder, and openssl.
+/// private. Method: the commands in an empty directory, and openssl.
 /// </summary>
 public sealed class CertificateCommandTests : IDisposable
 {

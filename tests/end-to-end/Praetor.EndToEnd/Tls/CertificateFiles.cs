@@ -4,12 +4,12 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Tls;
 
-/// <summary>A folder with an authority and certificates, made by the commands under test.</summary>
+/// <summary>A directory with a CA and certificates, made by the commands under test.</summary>
 internal sealed class CertificateFiles : IDisposable
 {
     public string DirectoryPath { get; } = Directory.CreateTempSubdirectory("praetor-tls-").FullName;
 
-    /// <summary>A folder with an authority.</summary>
+    /// <summary>A directory with a CA.</summary>
     public static async Task<CertificateFiles> CreateAsync()
     {
         var certificates = new CertificateFiles();
@@ -30,7 +30,7 @@ internal sealed class CertificateFiles : IDisposable
         Assert.True(command.ExitCode == 0, $"tls {string.Join(' ', arguments)}: {command.Errors}{command.Output}");
     }
 
-    /// <summary>The keys of a configuration that name a certificate and the authority.</summary>
+    /// <summary>The keys of a configuration that name a certificate and the CA.</summary>
     public JsonObject FilesOf(string name) =>
         new()
         {

@@ -64,7 +64,7 @@ public sealed class HttpsTests
         }
 
         await Eventually.HoldsAsync(
-            "the refusal is logged",
+            "the rejection is logged",
             () => Task.FromResult(agent.Process.Output),
             static log => log.Contains("HTTPS client rejected", StringComparison.Ordinal)
         );

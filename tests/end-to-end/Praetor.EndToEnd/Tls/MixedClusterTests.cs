@@ -4,8 +4,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Tls;
 
 /// <summary>
-/// Goal: our servers speak TLS with servers written in Go, in both directions. Method: a Raft group of one of ours and
-/// the program of tests/end-to-end/peer, which has HashiCorp's Raft and Go's TLS; each of them leads once.
+/// Goal: our servers speak TLS with servers written in Go, in both directions. Method: a Raft cluster of one of ours
+/// and the program of tests/end-to-end/peer, which has HashiCorp's Raft and Go's TLS; each of them leads once.
 /// </summary>
 public sealed class MixedClusterTests
 {
@@ -60,7 +60,8 @@ public sealed class MixedClusterTests
                 $"the server on port {leader} leads",
                 async () =>
                 {
-                    // The leader hands over; a server that does not lead refuses, and the next round asks again.
+                    // The leader hands over; a server that does not lead returns an error, and the next round asks
+                    // again.
                     using var response =
                         leader == port
                             ? await ours.Http.PostAsync("/v1/operator/raft/transfer-leader", content: null)

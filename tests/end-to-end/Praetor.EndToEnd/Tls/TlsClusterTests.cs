@@ -7,7 +7,7 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Tls;
 
 /// <summary>
-/// Goal: a cluster whose agents verify each other's certificates works as one without TLS, and refuses other clients.
+/// Goal: a cluster whose agents verify each other's certificates works as one without TLS, and rejects other clients.
 /// Method: real processes with the certificates that our own commands make.
 /// </summary>
 public sealed class TlsClusterTests
@@ -62,7 +62,7 @@ public sealed class TlsClusterTests
             Assert.True(await IsClosedAsync(plain.GetStream()));
         }
 
-        // The certificate of a client agent has the same authority as a server's, and must not make its owner a leader.
+        // The certificate of a client agent has the same CA as a server's, and must not make its owner a leader.
         await using (var stranger = await ConnectAsync(first, files, StartsTls))
         {
             await stranger.WriteAsync(Raft);
@@ -74,12 +74,12 @@ public sealed class TlsClusterTests
             Assert.True(await IsClosedAsync(stranger));
         }
 
-        // Calls are answered, also if the client chooses them by ALPN, as through a mesh gateway.
+        // Calls succeed, also if the client chooses them by ALPN, as through a mesh gateway.
         await using var caller = await ConnectAsync(first, files, [], "consul/rpc-single");
         await caller.WriteAsync(Ping);
         Assert.False(await IsClosedAsync(caller));
 
-        // An agent that has no certificate yet may connect to ask for one; other calls are answered with an error.
+        // An agent that has no certificate yet may connect to ask for one; other calls return an error.
         await using var newcomer = await ConnectAsync(first, files: null, StartsTlsWithoutCertificate);
         await newcomer.WriteAsync(Ping);
         Assert.False(await IsClosedAsync(newcomer));

@@ -5,14 +5,14 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.WebUi;
 
-/// <summary>The endpoints that consoles read. Exact answers are compared by the golden scenarios.</summary>
+/// <summary>The endpoints that web UIs read. Exact responses are compared by the golden scenarios.</summary>
 public sealed partial class WebUiApiTests
 {
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// The file has the requests of Consul 1.16.4's web UI, with the status, header names and member names of each
-    /// answer.
+    /// response.
     /// </summary>
     [Fact]
     public async Task Requests_of_Consuls_web_UI_get_responses_in_the_recorded_form()
@@ -179,7 +179,7 @@ public sealed partial class WebUiApiTests
         );
     }
 
-    /// <summary>Reads once, and returns a task that repeats blocking queries until the answer has the text.</summary>
+    /// <summary>Reads once, and returns a task that repeats blocking queries until the response has the text.</summary>
     private static async Task<Task> FollowAsync(AgentProcess agent, string target, string wanted)
     {
         var index = "0";

@@ -43,7 +43,7 @@ public sealed partial class WebUiServingTests
     [Fact]
     public async Task Web_UI_of_Consul_from_a_directory_gets_its_settings_and_scripts_but_no_content_security_policy()
     {
-        // With the last slash, no file of the folder was found.
+        // With the last slash, no file of the directory was found.
         await using var agent = new AgentProcess(static it => new JsonObject
         {
             ["ui_config"] = new JsonObject

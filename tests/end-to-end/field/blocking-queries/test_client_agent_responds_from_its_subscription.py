@@ -1,4 +1,4 @@
-"""A client agent answers frequent stale reads from a subscription.
+"""A client agent responds to frequent stale reads from a subscription.
 
 Expected: the response of a server, also after changes; nothing for a deleted token; the header of filtered results;
 and no such responses with performance.share_reads off.

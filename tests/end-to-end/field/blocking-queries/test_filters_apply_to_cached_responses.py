@@ -1,4 +1,4 @@
-"""Reports about filters that were lost when a client agent answered from its cache or from a subscription."""
+"""Reports about filters that were lost when a client agent responded from its cache or from a subscription."""
 
 from urllib.parse import quote
 

@@ -1,4 +1,4 @@
-"""A service with IPv4 addresses only answered NXDOMAIN to AAAA: dual-stack clients (musl, getaddrinfo) then gave the
+"""A service with IPv4 addresses only returned NXDOMAIN to AAAA: dual-stack clients (musl, getaddrinfo) then gave the
 whole name up.
 
 Expected: NOERROR, no response, the SOA once with the configured negative TTL, so that a resolver may keep it.

@@ -1,7 +1,7 @@
-"""Nine instances whose node names are long: an SRV query over plain UDP came back with an empty answer and nine
+"""Nine instances whose node names are long: an SRV query over plain UDP came back with an empty answer section and nine
 additional records.
 
-Expected: some SRV answers, each with the address of its target, in at most 512 bytes, and no record of a dropped
+Expected: some SRV records, each with the address of its target, in at most 512 bytes, and no record of a dropped
 one.
 
 https://github.com/hashicorp/consul/issues/1931 (bug, fixed in 0.6.5)

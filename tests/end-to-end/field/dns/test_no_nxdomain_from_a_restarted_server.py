@@ -1,4 +1,4 @@
-"""Expected (docs/compatibility/: "A restarted server answers reads only when it has applied its log"): it does not
+"""Expected (docs/compatibility/: "A restarted server responds to reads only when it has applied its log"): it does not
 deny a service that it has in its log.
 
 https://github.com/hashicorp/consul/issues/1554

@@ -1,7 +1,7 @@
 """Clients that sort addresses took the same one always, and the limit that was to help held for small responses
 only.
 
-Expected: with a_record_limit one address an answer, over UDP, EDNS and TCP, another each time; SRV has all.
+Expected: with a_record_limit one address per response, over UDP, EDNS and TCP, another each time; SRV has all.
 
 https://github.com/hashicorp/consul/issues/3937
 https://github.com/hashicorp/consul/issues/3355

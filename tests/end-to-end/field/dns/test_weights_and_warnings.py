@@ -1,5 +1,5 @@
 """What a warning does to an instance: DNS still names it, with its weight for warnings, unless only_passing is set.
-And `ADDRESS.addr.consul` answered every type with an A record.
+And `ADDRESS.addr.consul` responded to every type with an A record.
 
 https://github.com/hashicorp/consul/issues/10963
 https://github.com/hashicorp/consul/pull/4468

@@ -1,6 +1,6 @@
 """With -client 0.0.0.0, containers ask a second address of the host (docker0, or 169.254.1.1 on a dummy interface).
 
-Expected, as with Consul 1.7.3: the answer over UDP comes from the address that was asked, since resolvers drop any
+Expected, as with Consul 1.7.3: the response over UDP comes from the address that was asked, since resolvers drop any
 other; also where it had to wait for a recursor. Consul gives no response at the link-local IPv6 address.
 """
 

@@ -1,4 +1,4 @@
-"""Expected: requests of curl and of nginx as a proxy are served as Go's server serves them; an HTTP check is judged
+"""Expected: requests of curl and of nginx as a proxy are served as Go's server serves them; an HTTP check is evaluated
 by the status alone.
 
 https://github.com/hashicorp/consul-template/issues/170 (curl with a key that is not ASCII)

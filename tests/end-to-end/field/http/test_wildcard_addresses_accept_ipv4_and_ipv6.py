@@ -1,6 +1,6 @@
 """In Consul a listener on "::" or "0.0.0.0" takes both families.
 
-Expected: HTTP, DNS, gossip and the server port answer on 127.0.0.1 and on ::1, and a client of IPv4 is known by its
+Expected: HTTP, DNS, gossip and the server port respond on 127.0.0.1 and on ::1, and a client of IPv4 is known by its
 IPv4 address.
 
 https://github.com/hashicorp/consul/issues/705

@@ -1,4 +1,4 @@
-"""Trouble in the WAN's gossip stopped all requests to a datacenter whose servers answered well.
+"""Trouble in the WAN's gossip stopped all requests to a datacenter whose servers responded well.
 
 Expected: gossip's "failed" is advice; requests are forwarded as long as port 8300 responds.
 

@@ -1,4 +1,4 @@
-"""A server answers the calls that a client agent of Consul 1.16.4 makes for a sidecar and for each kind of gateway,
+"""A server responds to the calls that a client agent of Consul 1.16.4 makes for a sidecar and for each kind of gateway,
 as Consul did (tests/end-to-end/peer/captures/rpc/proxies.jsonl). The recorded bytes are sent to the recorded state,
 without its peer, and all fields of the replies are compared.
 """
@@ -13,7 +13,7 @@ from harness.mesh import write_config_entry
 from harness.msgpack import unpack, unpack_all
 from harness.waiting import WAIT_SECONDS, wait_until
 
-# Rows about the peer. They must be answered, with nothing.
+# Rows about the peer. They must get an empty response.
 EMPTY = {9: "Services", 15: "Nodes", 24: "Services", 30: "Services"}
 # Each cluster has other values; the types must be equal.
 VOLATILE = {

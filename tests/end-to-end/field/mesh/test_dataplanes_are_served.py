@@ -1,4 +1,4 @@
-"""The gRPC services for clients without an agent answer as Consul 1.16.4 did
+"""The gRPC services for clients without an agent respond as Consul 1.16.4 did
 (tests/unit/Praetor.Grpc.Tests/Captures/external.jsonl), and their streams end when they must. Messages are compared
 field by field, without a schema. The recorded JWT is valid until 2036.
 """

@@ -88,7 +88,7 @@ def test_unauthenticated_clients_do_not_exhaust_an_agent():
     blocking_query = f"GET /v1/kv/k?index={index} HTTP/1.1\r\nHost: x\r\nX-Consul-Token: root\r\n\r\n".encode()
 
     def try_fill_limit():
-        """LIMIT connections of one address that were answered and now wait, or None."""
+        """LIMIT connections of one address that got a response and now wait, or None."""
         connections = [connect(8500, REQUEST, 3) for _ in range(LIMIT)]
         if all(b" 200 " in it.recv(4096) for it in connections):
             for it in connections:

@@ -82,7 +82,7 @@ def test_imports_and_sameness_groups():
     )
     assert home.resolve("db.service.west.peer.consul") == ["10.0.2.1"] and home.resolve(
         "box.node.east.peer.consul"
-    ) == ["10.0.1.1"], "DNS answers for services and nodes of peers"
+    ) == ["10.0.1.1"], "DNS responds for services and nodes of peers"
     listed = [(it["Name"], it.get("PeerName")) for it in home.get("/v1/internal/ui/services").json]
     assert listed == [("consul", None), ("db", "east"), ("db", "west")], (
         "the web UI's services have the imports, and nothing that is not exported"

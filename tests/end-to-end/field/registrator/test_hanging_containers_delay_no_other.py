@@ -1,4 +1,4 @@
-"""The engine never answers the inspections of three containers.
+"""The engine never responds to the inspections of three containers.
 
 Expected: the registrator waits for them once and together, and then follows the others without asking for those
 three in each round. The engine is simulated.

@@ -23,7 +23,7 @@ def test_rpc_methods_are_served():
     agent = Agent()
 
     def call(method, body):
-        """What the server sends until it has answered the call and a ping after it."""
+        """What the server sends until it has responded to the call and a ping after it."""
 
         def pack_header(name):
             return b"\x82\xadServiceMethod\xda\x00" + bytes([len(name)]) + name.encode() + b"\xa3Seq\x01"

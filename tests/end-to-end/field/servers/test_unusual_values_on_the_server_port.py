@@ -1,7 +1,7 @@
 """Hunts for stored values that break the reads of others.
 
 The server port takes values that JSON cannot carry. Each field of the records that a service or a node may write
-gets such values in turn. After each write that is accepted, listings must still be JSON, DNS must answer, and the
+gets such values in turn. After each write that is accepted, listings must still be JSON, DNS must respond, and the
 log must have no exception.
 """
 

@@ -43,7 +43,7 @@ def start_agents(first, service):
 
 
 def lengthen_meta(path):
-    """The archive with a meta.json above one block of tar, as a group of several servers writes it."""
+    """The archive with a meta.json above one block of tar, as a cluster of several servers writes it."""
     with tarfile.open(path) as archive:
         parts = {name: archive.extractfile(name).read() for name in ("meta.json", "state.bin")}
     parts["meta.json"] = parts["meta.json"].rstrip().ljust(512) + b"\n"

@@ -1,6 +1,6 @@
 """The leader takes a backup over and dies before the others have it. The backup's index is above theirs.
 
-Expected: when that server is back it gets the group's state, and the writes that it acknowledges outlast the loss of
+Expected: when that server is back it gets the cluster's state, and the writes that it acknowledges outlast the loss of
 either other server.
 """
 

@@ -5,7 +5,8 @@
 # PreparedQuery.ExecuteRemote, ConfigEntry.ListAll and ConfigEntry.ResolveServiceConfig. The last four are compared with a route
 # that shows the same facts.
 
-# JSON leaves out many empty fields that msgpack has, so neither side keeps them. An answer with nothing else fails its proof.
+# JSON leaves out many empty fields that msgpack has, so neither side keeps them. A response with nothing else fails its
+# proof.
 filled='def filled: select(IN(null, "", 0, false, [], {}) | not); walk(if type == "object" then map_values(filled) else . end) | filled'
 
 in_dc1() { call "$1" "{\"Datacenter\": \"dc1\"${2:+, $2}}"; }
@@ -112,7 +113,8 @@ change_entry() {
     equal "methods: $1 shows in config/service-defaults" "$3" "$(http 1 config/service-defaults | jq 'map(select(.Name == "api")) | length')"
 }
 
-# The leader adds a live member to the group again, so the servers to remove have failed. As read replicas they cost no quorum.
+# The leader adds a live member to the cluster again, so the servers to remove have failed. As read replicas they cost
+# no quorum.
 prove_removals() {
     local n
     start_group 1

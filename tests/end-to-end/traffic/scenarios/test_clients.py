@@ -226,7 +226,8 @@ def test_clients_real_programs(mesh):
         )
 
     def upload_slowly(address):
-        """Python's client reads the response only after it has sent the whole body. A slower machine only makes the upload longer."""
+        """Python's client reads the response only after it has sent the whole body. A slower host only makes the upload
+        longer."""
         link = http.client.HTTPConnection(*address, timeout=60)
         try:
             link.request(

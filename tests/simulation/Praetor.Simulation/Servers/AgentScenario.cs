@@ -12,7 +12,7 @@ namespace Praetor.Simulation.Servers;
 /// <summary>
 /// Reads through a client agent that shares them, by seed. Under the faults of <see cref="ServerFaults"/>, consistent
 /// reads are linearizable, also those that block. Afterwards, with streams that fall silent and an agent that is cut
-/// off, no stale answer is older than it says. While the agent reaches a server, none is older than two seconds.
+/// off, no stale response is older than it says. While the agent reaches a server, none is older than two seconds.
 /// </summary>
 public sealed class AgentScenario : ICallTarget
 {
@@ -140,7 +140,7 @@ public sealed class AgentScenario : ICallTarget
             }
         );
         await _world.UntilAsync(
-            "the view answers",
+            "the view responds",
             async () => await ReadServiceAsync() is { Backend: StreamedHealth.Streaming }
         );
         _agent.AreStreamsSilent = true;
@@ -156,7 +156,7 @@ public sealed class AgentScenario : ICallTarget
                 && ((age > AgeMax && !isCutOff) || age > reply.LastContact.ToTimeSpan())
             )
             {
-                throw new SafetyException($"An answer from a dead stream is {age} old, and says {reply.LastContact}");
+                throw new SafetyException($"A response from a dead stream is {age} old, and says {reply.LastContact}");
             }
         }
 

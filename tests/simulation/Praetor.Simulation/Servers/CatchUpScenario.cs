@@ -12,7 +12,7 @@ public sealed class CatchUpScenario
     // More than the entries that stay in the log behind a snapshot.
     private const int Writes = 40;
 
-    // A batch or two may be refused while the leader searches for the end of the follower's log.
+    // A batch or two may be rejected while the leader searches for the end of the follower's log.
     private const double SlowdownMax = 1.5;
 
     private readonly ServerWorld _world;

@@ -103,7 +103,7 @@ internal sealed class MeshClient(ServerWorld world)
             : null;
 
     /// <summary>
-    /// Waits until both datacenters sign under the same root, and answers the primary's record of it.
+    /// Waits until both datacenters sign under the same root, and returns the primary's record of it.
     /// </summary>
     public async Task<CARoot> AgreedRootAsync()
     {
@@ -143,7 +143,7 @@ internal sealed class MeshClient(ServerWorld world)
         }
     }
 
-    /// <summary>Null if the datacenter has no leader, or that gives no answer.</summary>
+    /// <summary>Null if the datacenter has no leader, or that gives no response.</summary>
     public async Task<RpcResult<TReply>?> TryAsync<TRequest, TReply>(
         string datacenter,
         RpcMethod<TRequest, TReply> method,

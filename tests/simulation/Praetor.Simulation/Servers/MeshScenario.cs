@@ -8,7 +8,7 @@ namespace Praetor.Simulation.Servers;
 /// <summary>
 /// The mesh of two datacenters by seed. Roots are rotated, providers changed and routes written under
 /// <see cref="ServerFaults"/>, while Vault and the other datacenter come and go. With an even seed the servers begin
-/// without an authority, and get it in a rolling restart. Always: the trust domain stays, no published root is lost, a
+/// without a CA, and get it in a rolling restart. Always: the trust domain stays, no published root is lost, a
 /// new root is cross-signed, and each leaf has a serial number of its own and is valid under the roots of both
 /// datacenters. Once the faults stop: both sign under one root, have bound the primary's route, and then write no more.
 /// </summary>
@@ -189,7 +189,7 @@ public sealed class MeshScenario
         var active = roots.Single(static it => it.Active);
         Require(before is null || before.TrustDomain == now.TrustDomain, $"{datacenter} has another trust domain");
         Require((before?.Roots ?? []).All(old => roots.Any(it => it.ID == old.ID)), $"{datacenter} has lost a root");
-        Require(leaf is null || roots.Any(it => _mesh.IsValid(leaf.CertPEM, it)), $"{datacenter} refuses its leaf");
+        Require(leaf is null || roots.Any(it => _mesh.IsValid(leaf.CertPEM, it)), $"{datacenter} rejects its leaf");
         if (datacenter == "dc1")
         {
             var crossSigned = (active.IntermediateCerts ?? []).Where(it =>
@@ -202,7 +202,7 @@ public sealed class MeshScenario
         }
         else if (leaf is not null && await _mesh.RootsAsync("dc1") is { Roots: { } primary })
         {
-            Require(primary.Any(it => _mesh.IsValid(leaf.CertPEM, it)), "dc1 refuses a leaf of dc2");
+            Require(primary.Any(it => _mesh.IsValid(leaf.CertPEM, it)), "dc1 rejects a leaf of dc2");
         }
     }
 

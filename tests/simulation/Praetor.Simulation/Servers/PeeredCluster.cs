@@ -27,7 +27,7 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
 
     public string Datacenter => datacenter;
 
-    /// <summary>Null if there is no leader, or it gives no answer.</summary>
+    /// <summary>Null if there is no leader, or it gives no response.</summary>
     public async Task<TReply?> TryAsync<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request)
         where TReply : class =>
         await _mesh.TryAsync(datacenter, method, request) is { Error: null } it ? it.Value : null;

@@ -67,8 +67,8 @@ internal sealed class ServerFaults(ServerWorld world, Random random, StateCompar
     }
 
     /// <summary>
-    /// A server stops answering without closing its connections. A request at another server ends all the same, with or
-    /// without an error.
+    /// A server stops responding without closing its connections. A request at another server ends all the same, with
+    /// or without an error.
     /// </summary>
     private async Task HangAsync(ServerSlot slot)
     {

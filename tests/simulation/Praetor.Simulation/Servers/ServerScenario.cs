@@ -9,7 +9,7 @@ namespace Praetor.Simulation.Servers;
 /// <summary>
 /// Whole servers by seed: clients write, lock and hold sessions while servers crash, lose what was not synced, hang,
 /// stall, and are parted. Always: no acknowledged write is lost, no lock is held twice, no session ends early, and all
-/// servers have the same state at the same index. Once the faults stop: the group goes on, and a new leader runs its
+/// servers have the same state at the same index. Once the faults stop: the cluster goes on, and a new leader runs its
 /// tasks.
 /// </summary>
 public sealed class ServerScenario
@@ -88,13 +88,13 @@ public sealed class ServerScenario
         }
     }
 
-    /// <summary>The faults stop, and clients are answered again.</summary>
+    /// <summary>The faults stop, and clients get responses again.</summary>
     private async Task RecoverAsync()
     {
         await _faults.EndAsync();
         var before = _load.History.Answers;
         await _world.UntilAsync(
-            "clients are answered after the faults",
+            "clients get responses after the faults",
             () => Task.FromResult(_load.History.Answers >= before + AnswersAfterFaults)
         );
     }

@@ -74,7 +74,7 @@ internal sealed class ServerSlot(ServerWorld world, int number) : ICallTarget
         );
     }
 
-    /// <summary>Calls a method; null if the server is down, does not answer in time or crashes meanwhile.</summary>
+    /// <summary>Calls a method; null if the server is down, does not respond in time or crashes meanwhile.</summary>
     public async Task<RpcResult<TReply>?> TryAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request

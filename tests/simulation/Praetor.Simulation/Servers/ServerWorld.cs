@@ -41,7 +41,7 @@ internal sealed class ServerWorld
 
     /// <summary>
     /// Sees each call that a server makes to another. An <see cref="RpcError"/> or a reply that it returns replaces the
-    /// answer.
+    /// response.
     /// </summary>
     public Func<RpcMethod, object?> Intercept { get; set; } = static _ => null;
 
@@ -57,7 +57,7 @@ internal sealed class ServerWorld
     /// <summary>How much longer a call to the server takes, because that server is busy.</summary>
     public Func<IPEndPoint, TimeSpan> CallDelay { get; set; } = static _ => TimeSpan.Zero;
 
-    /// <summary>A server that answers no call and keeps its connections open; null if none does.</summary>
+    /// <summary>A server that responds to no call and keeps its connections open; null if none does.</summary>
     public ServerSlot? Hanging { get; set; }
 
     /// <summary>One for all servers, so that no two make the same key.</summary>

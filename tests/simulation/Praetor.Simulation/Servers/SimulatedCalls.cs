@@ -8,12 +8,12 @@ using Praetor.Model.Rpc;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// Calls to a server: objects instead of bytes, with the delays, partitions and lost answers of the network. The
+/// Calls to a server: objects instead of bytes, with the delays, partitions and lost responses of the network. The
 /// protocol itself is tested in Praetor.Rpc.Tests.
 /// </summary>
 internal sealed class SimulatedCalls(ServerWorld world, IPEndPoint caller, Func<bool> hasCrashed) : IRemoteServers
 {
-    // As long as it takes to find that a server does not answer.
+    // As long as it takes to find that a server does not respond.
     private static readonly TimeSpan BrokenAfter = TimeSpan.FromSeconds(3);
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

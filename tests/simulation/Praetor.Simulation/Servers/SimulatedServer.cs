@@ -136,7 +136,7 @@ internal sealed class SimulatedServer
             cancellationToken
         );
 
-    /// <summary>The other members of the WAN pool will take it for failed, while it answers calls.</summary>
+    /// <summary>The other members of the WAN pool will take it for failed, while it responds to calls.</summary>
     public Task StopWanGossipAsync() => _wan?.StopAsync() ?? Task.CompletedTask;
 
     /// <summary>The other members of the LAN pool will report it as failed, while its Raft node keeps running.</summary>

@@ -5,7 +5,7 @@ using Praetor.TestKit.Consensus;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// One stall in a healthy group, chosen by the seed, and what clients are promised during and after it.
+/// One stall in a healthy cluster, chosen by the seed, and what clients are promised during and after it.
 /// </summary>
 internal sealed class StalledLeader(ServerWorld world, Random random)
 {
@@ -73,7 +73,7 @@ internal sealed class StalledLeader(ServerWorld world, Random random)
     }
 
     /// <summary>
-    /// A client sends a renewal to every server twice in a time to live, whether or not the last one was answered.
+    /// A client sends a renewal to every server twice in a time to live, whether or not the last one got a response.
     /// </summary>
     private async Task KeepsRenewedSessionAsync(IReadOnlyList<ServerSlot> stalled)
     {

@@ -7,7 +7,7 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.TestKit.Configuration;
 
-/// <summary>A machine with one private address and files of the test's making.</summary>
+/// <summary>A host with one private address and files of the test's making.</summary>
 public sealed class ScriptedMachine : IConfigFiles, IHostNetwork
 {
     private readonly SortedList<string, string> _files = new(StringComparer.Ordinal);

@@ -52,7 +52,7 @@ public sealed class ListMachine : IStateMachine
         }
     }
 
-    /// <summary>The answer to a command: its own text.</summary>
+    /// <summary>The response to a command: its own text.</summary>
     public sealed record Did(string Command) : ApplyResult;
 
     private sealed class Picture((ulong Index, string Command)[] applied) : ISnapshotSource

@@ -7,8 +7,8 @@ using Praetor.Consensus.Log;
 namespace Praetor.TestKit.Consensus;
 
 /// <summary>
-/// A run of a group under faults, then without: safety at every step, progress at the end. Everything follows from the
-/// seed: size, faults, load, membership.
+/// A run of a cluster under faults, then without: safety at every step, progress at the end. Everything follows from
+/// the seed: size, faults, load, membership.
 /// </summary>
 internal sealed class RaftScenario
 {
@@ -148,7 +148,7 @@ internal sealed class RaftScenario
         var acknowledged = _cluster.Checker.Acknowledged;
         bool TakesWrites() => _cluster.Checker.Acknowledged >= acknowledged + 3;
 
-        // A server with a restore that the group never committed counts as one that is away, until the others have
+        // A server with a restore that the cluster never committed counts as one that is away, until the others have
         // committed an entry.
         if (!_cluster.RunUntil(TakesWrites, HealedWithin) && !_cluster.Servers.Any(HoldsUncommittedRestore))
         {
@@ -432,10 +432,10 @@ internal sealed class RaftScenario
 /// <summary>What a run did.</summary>
 public sealed record SimulationReport(int Steps, int Acknowledged, int Elections, int Reads)
 {
-    /// <summary>How often a server refused to start without a part of its log that was taken away.</summary>
+    /// <summary>How often a server failed to start without a part of its log that was taken away.</summary>
     public int LossesRejected { get; init; }
 
-    /// <summary>How often a server gave up a restored state that the group never committed.</summary>
+    /// <summary>How often a server gave up a restored state that the cluster never committed.</summary>
     public int RestoresUndone { get; init; }
 }
 

@@ -5,14 +5,14 @@ using Praetor.Consensus.Log;
 namespace Praetor.TestKit.Consensus;
 
 /// <summary>
-/// Watches all servers of a group at every step for what must never be: the safety properties of Raft (figure 3 of the
-/// paper), and that what a client was told stays true.
+/// Watches all servers of a cluster at every step for what must never be: the safety properties of Raft (figure 3 of
+/// the paper), and that what a client was told stays true.
 /// </summary>
 internal sealed class SafetyChecker
 {
     /// <summary>
-    /// How long an old leader may take itself for one: half a second without answers of a majority, an answer that was
-    /// under way, and some ticks.
+    /// How long an old leader may take itself for one: half a second without responses of a majority, a response that
+    /// was under way, and some ticks.
     /// </summary>
     private static readonly TimeSpan OldLeaderMax = TimeSpan.FromSeconds(1);
 
@@ -36,7 +36,7 @@ internal sealed class SafetyChecker
     public int Elections => _leaders.Count;
 
     /// <summary>
-    /// How often a server had to give up a restored state, because the group had continued without it.
+    /// How often a server had to give up a restored state, because the cluster had continued without it.
     /// </summary>
     public int RestoresUndone { get; private set; }
 
@@ -132,7 +132,7 @@ internal sealed class SafetyChecker
     /// <summary>Whether the state is that of an operator's archive, and no entry was applied to it.</summary>
     public bool IsJustRestored(ChainMachine machine) => _restores.Contains((machine.Index, machine.Term));
 
-    /// <summary>Only a restore that the group never committed is replaced by a state with a lower index.</summary>
+    /// <summary>Only a restore that the cluster never committed is replaced by a state with a lower index.</summary>
     public void Replaces(ServerId id, ChainMachine machine, SnapshotMark mark)
     {
         if (mark.Index <= machine.Index)

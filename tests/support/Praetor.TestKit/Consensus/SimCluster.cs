@@ -6,7 +6,7 @@ using Praetor.TestKit.Storage;
 namespace Praetor.TestKit.Consensus;
 
 /// <summary>
-/// A group of real cores over simulated disks and a simulated network: one queue, one clock, one seed. Every step is
+/// A cluster of real cores over simulated disks and a simulated network: one queue, one clock, one seed. Every step is
 /// followed by the checks of <see cref="SafetyChecker"/>.
 /// </summary>
 internal sealed class SimCluster
@@ -23,7 +23,7 @@ internal sealed class SimCluster
     private long _sequence;
 
     /// <param name="seed">Everything follows from it.</param>
-    /// <param name="founders">How many servers found the group.</param>
+    /// <param name="founders">How many servers found the cluster.</param>
     /// <param name="others">How many more there are, that may be added to it.</param>
     public SimCluster(int seed, int founders, int others = 0)
     {
@@ -45,7 +45,7 @@ internal sealed class SimCluster
 
     public SimNetwork Network { get; }
 
-    /// <summary>How many of the servers, the first ones, have founded the group.</summary>
+    /// <summary>How many of the servers, the first ones, have founded the cluster.</summary>
     public int Founders { get; }
 
     public SafetyChecker Checker { get; } = new();

@@ -113,7 +113,7 @@ internal sealed class SimNetwork(SimCluster cluster)
     }
 
     /// <summary>
-    /// A process has ended: the others that can reach its machine notice it, some of them, some time later, as they
+    /// A process has ended: the others that can reach its host notice it, some of them, some time later, as they
     /// find that no process listens there.
     /// </summary>
     public void Ended(SimServer server, Term term)

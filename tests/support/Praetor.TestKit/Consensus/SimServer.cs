@@ -8,8 +8,8 @@ using Praetor.TestKit.Storage;
 namespace Praetor.TestKit.Consensus;
 
 /// <summary>
-/// One server of a simulated group: the real core, log, recovery and snapshots over a simulated disk, and the driver's
-/// order of effects without its loops.
+/// One server of a simulated cluster: the real core, log, recovery and snapshots over a simulated disk, and the
+/// driver's order of effects without its loops.
 /// </summary>
 internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, ServerConfiguration? bootstrap)
 {
@@ -128,9 +128,9 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
 
     /// <summary>
     /// Takes the newest segment away from a server that is down. If it holds entries that the durable index speaks of,
-    /// and no snapshot covers, the start must be refused. Then the segment is put back.
+    /// and no snapshot covers, the start must fail. Then the segment is put back.
     /// </summary>
-    /// <returns>Whether there was something to refuse.</returns>
+    /// <returns>Whether there was something to reject.</returns>
     public bool CheckLossIsRejected()
     {
         const string Away = "segment-taken-away";

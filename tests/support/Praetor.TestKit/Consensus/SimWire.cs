@@ -6,7 +6,7 @@ using Praetor.Consensus.Transport.Messages;
 
 namespace Praetor.TestKit.Consensus;
 
-/// <summary>The codec of the real transport, for the servers of a simulated group.</summary>
+/// <summary>The codec of the real transport, for the servers of a simulated cluster.</summary>
 internal static class SimWire
 {
     public static (RaftRpc Rpc, byte[] Bytes) Encode(RaftMessage request)

@@ -6,7 +6,7 @@ using System.Text;
 namespace Praetor.TestKit.Fuzzing;
 
 /// <summary>
-/// Feeds a decoder <see cref="Rounds"/> broken messages and those that once broke it. Each is decoded, or refused by
+/// Feeds a decoder <see cref="Rounds"/> broken messages and those that once broke it. Each is decoded, or rejected by
 /// the exception that the decoder's callers catch; anything else fails with the bytes, and so does memory out of
 /// proportion.
 /// </summary>
@@ -40,8 +40,8 @@ public static class DecoderFuzz
             ? rounds
             : (Effort.IsFull ? 200_000 : 2_000);
 
-    /// <summary>Runs a decoder that refuses with an exception.</summary>
-    /// <typeparam name="TRejection">The one exception that refuses a message.</typeparam>
+    /// <summary>Runs a decoder that rejects input with an exception.</summary>
+    /// <typeparam name="TRejection">The one exception that rejects a message.</typeparam>
     /// <param name="corpus">Good messages.</param>
     /// <param name="decode">Decodes one message.</param>
     /// <param name="bytesAllowed">
@@ -127,8 +127,8 @@ public static class DecoderFuzz
             test
         );
 
-    /// <summary>Runs a decoder that reads a stream, and refuses with an exception.</summary>
-    /// <typeparam name="TRejection">The one exception that refuses a message.</typeparam>
+    /// <summary>Runs a decoder that reads a stream, and rejects input with an exception.</summary>
+    /// <typeparam name="TRejection">The one exception that rejects a message.</typeparam>
     /// <param name="corpus">Good messages.</param>
     /// <param name="decode">Decodes one message from a stream that is never waited for, such as one in memory.</param>
     /// <param name="bytesAllowed">Memory that a message may take whatever its size.</param>
@@ -206,7 +206,7 @@ public static class DecoderFuzz
 
     private static IEnumerable<byte[]> Kept(string test, [CallerFilePath] string here = "")
     {
-        var file = Path.Combine(Path.GetDirectoryName(here)!, "Kept", $"{test}.txt"); // A source file is in a folder.
+        var file = Path.Combine(Path.GetDirectoryName(here)!, "Kept", $"{test}.txt"); // A source file is in a directory.
         return File.Exists(file) ? File.ReadLines(file).Select(Convert.FromHexString) : [];
     }
 }

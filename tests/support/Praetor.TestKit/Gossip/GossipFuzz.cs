@@ -50,7 +50,7 @@ internal sealed class GossipFuzz
     public static List<GossipFuzz> OfAllPools(int seed) =>
         [.. Capture.Pools.Select((pool, number) => new GossipFuzz(pool, seed + number))];
 
-    /// <summary>How many were refused by a codec.</summary>
+    /// <summary>How many were rejected by a codec.</summary>
     public int Rejected { get; private set; }
 
     /// <summary>How many the core took in.</summary>

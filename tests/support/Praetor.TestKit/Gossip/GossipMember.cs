@@ -49,7 +49,7 @@ internal sealed class GossipMember
 
     public string Name => Core.Options.Name;
 
-    /// <summary>Whether it has crashed, or its machine has.</summary>
+    /// <summary>Whether it has crashed, or its host has.</summary>
     public bool IsDown { get; set; }
 
     /// <summary>
@@ -149,12 +149,12 @@ internal sealed class GossipMember
         return rejection;
     }
 
-    /// <summary>What it answers on a stream that another opened; null for nothing.</summary>
+    /// <summary>Its reply on a stream that another opened; null for nothing.</summary>
     public byte[]? Respond(SwimMessage request)
     {
         _responses.Clear();
         Step(new SwimInput.StreamRequested(1, request));
-        Invariant.Check(_responses.Count <= 1, "a stream is answered once");
+        Invariant.Check(_responses.Count <= 1, "a stream gets one response");
         return _responses is [var response] ? response.Message : null;
     }
 

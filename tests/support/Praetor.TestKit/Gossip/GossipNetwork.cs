@@ -108,15 +108,15 @@ internal sealed class GossipNetwork
     }
 
     /// <summary>A packet reaches a member.</summary>
-    /// <exception cref="GossipFormatException">It is refused.</exception>
+    /// <exception cref="GossipFormatException">It is rejected.</exception>
     public void Receive(GossipAddress from, GossipMember to, byte[] packet)
     {
         Packets.CountReceived(packet);
         to.Step(new SwimInput.PacketReceived(from, _packets.Open(packet)));
     }
 
-    /// <summary>What a member answers on a stream that another opened; null for nothing.</summary>
-    /// <exception cref="GossipFormatException">It is refused.</exception>
+    /// <summary>A member's reply on a stream that another opened; null for nothing.</summary>
+    /// <exception cref="GossipFormatException">It is rejected.</exception>
     public byte[]? Serve(GossipMember to, byte[] request)
     {
         Streams.CountReceived(request);

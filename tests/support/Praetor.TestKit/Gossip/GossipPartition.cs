@@ -95,7 +95,7 @@ internal sealed class GossipPartition
     private static Way WayOf(SerfInput? input) =>
         input switch
         {
-            // An answer says, as the request did, whether it is of a join: members join here only to reconnect.
+            // A response says, as the request did, whether it is of a join: members join here only to reconnect.
             SerfInput.Swim { Input: SwimInput.StreamRequested { Message: SwimMessage.PushPull { IsJoin: true } } } =>
                 Way.Reconnect,
             SerfInput.Swim

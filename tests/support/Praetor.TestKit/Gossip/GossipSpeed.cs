@@ -5,7 +5,7 @@ namespace Praetor.TestKit.Gossip;
 
 /// <summary>
 /// What a step of the shipping core costs in processor time, with its packets through the codec: compare before and
-/// after a change to it, on the same machine.
+/// after a change to it, on the same host.
 /// </summary>
 internal static class GossipSpeed
 {

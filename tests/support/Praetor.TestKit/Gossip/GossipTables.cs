@@ -58,7 +58,7 @@ internal sealed class GossipTables(TextWriter output, int seeds)
 
     private void PrintBandwidth(int size)
     {
-        // A pool too large to exchange everything again and again on one machine is measured in packets alone, and its
+        // A pool too large to exchange everything again and again on one host is measured in packets alone, and its
         // exchanges one at a time.
         var isLarge = size > 1000;
         var profile = SwimProfile.Lan with

@@ -12,8 +12,8 @@ namespace Praetor.TestKit.Gossip;
 /// </summary>
 /// <remarks>
 /// Founders are the members that have not restarted. A steady member is a founder without faults, in a network without
-/// faults. It stops being steady when a machine that started later admits its copy first: messages carry only names, so
-/// that machine's claims are about both.
+/// faults. It stops being steady when a host that started later admits its copy first: messages carry only names, so
+/// that host's claims are about both.
 /// </remarks>
 internal sealed class MemberChecker(GossipNetwork network)
 {
@@ -29,7 +29,8 @@ internal sealed class MemberChecker(GossipNetwork network)
     public static string IdOf(GossipMember member) => member.Core.Options.Tags[IdTag];
 
     /// <summary>
-    /// Says which member does not have another as alive at its address, or has a stranger as alive; null if all agree.
+    /// Says which member does not have another as alive at its address, or has an unknown member as alive; null if all
+    /// agree.
     /// </summary>
     public static string? Disagreement(List<GossipMember> members)
     {

@@ -24,7 +24,7 @@ public static class MemberPackets
             }
         );
 
-    /// <summary>It does not answer.</summary>
+    /// <summary>It does not respond.</summary>
     public static byte[] Failed(string name, uint incarnation) =>
         SwimMessageCodec.Encode(new SwimMessage.Dead(incarnation, name, "accuser"));
 

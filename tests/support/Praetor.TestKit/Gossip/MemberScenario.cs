@@ -182,7 +182,7 @@ public sealed class MemberScenario
         }
     }
 
-    /// <summary>Starts a machine with the options of an agent's LAN pool.</summary>
+    /// <summary>Starts a host with the options of an agent's LAN pool.</summary>
     private GossipMember Start(int number, string name, string id, SnapshotState? remembered = null) =>
         new(
             _network,

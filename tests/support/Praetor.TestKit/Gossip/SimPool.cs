@@ -115,7 +115,7 @@ internal static class SimPool
 
     /// <summary>
     /// How often a member of such a pool begins an exchange in a second, and how many bytes it sends for those it
-    /// begins and those it answers, told from two members that exchange all they know.
+    /// begins and those it responds to, told from two members that exchange all they know.
     /// </summary>
     public static (double Exchanges, double Bytes) Exchange(GossipNetwork network, SwimProfile profile)
     {

@@ -49,7 +49,7 @@ public sealed class ClientLoad(IReadOnlyList<IKvServer> servers, int clients, in
         var server = number % servers.Count;
         for (var at = 0; !stopping.IsCancellationRequested; at++)
         {
-            // Rarely another one: clients of a server that does not answer wait, and must not all come to do so.
+            // Rarely another one: clients of a server that does not respond wait, and must not all come to do so.
             server = random.Next(10) == 0 ? random.Next(servers.Count) : server;
             var client = new RecordingClient($"c{number} via s{server}", History);
             var group = Interlocked.Increment(ref _begun) / OperationsOfKeys;

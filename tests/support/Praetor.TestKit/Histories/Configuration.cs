@@ -3,16 +3,16 @@ using System.Numerics;
 namespace Praetor.TestKit.Histories;
 
 /// <summary>The operations that have been put in order, and the state of the key after them.</summary>
-/// <param name="First">The first answered operation, by the time of its call, that is not in order yet.</param>
+/// <param name="First">The first completed operation, by the time of its call, that is not in order yet.</param>
 /// <param name="Ahead">Bit n: the operation n places after <paramref name="First"/> is in order.</param>
-/// <param name="Effective">Bit n: the unanswered operation n took effect.</param>
+/// <param name="Effective">Bit n: the pending operation n took effect.</param>
 /// <param name="State">The state of the key.</param>
 internal readonly record struct Configuration(int First, BigInteger Ahead, BigInteger Effective, KeyState State);
 
 /// <summary>The configurations that a search need not try again.</summary>
 internal sealed class SeenConfigurations
 {
-    // By the configuration without its unanswered operations: the sets of those that were needed to reach it.
+    // By the configuration without its pending operations: the sets of those that were needed to reach it.
     private readonly Dictionary<Configuration, List<BigInteger>> _effective = [];
 
     public int Count { get; private set; }
@@ -21,7 +21,7 @@ internal sealed class SeenConfigurations
     public long Comparisons { get; private set; }
 
     /// <summary>
-    /// Adds a configuration. False if an equal one was tried, or one that had used fewer of the unanswered operations:
+    /// Adds a configuration. False if an equal one was tried, or one that had used fewer of the pending operations:
     /// whatever can follow this one could follow that one too. Without this rule each write that was lost would double
     /// the search.
     /// </summary>

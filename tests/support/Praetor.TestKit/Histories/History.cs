@@ -7,10 +7,10 @@ namespace Praetor.TestKit.Histories;
 /// <param name="Client">Who asked whom, for the reader of a report.</param>
 /// <param name="Called">When the client sent the request, in the order of <see cref="History"/>.</param>
 /// <param name="Returned">
-/// When the client had the answer. Null if none came or it left open what happened: such an operation takes effect at
+/// When the client had the response. Null if none came or it left open what happened: such an operation takes effect at
 /// any time after <paramref name="Called"/>, or never.
 /// </param>
-/// <param name="Action">What was asked and answered.</param>
+/// <param name="Action">The request and its response.</param>
 public sealed record Operation(string Key, string Client, long Called, long? Returned, KeyAction Action)
 {
     public override string ToString() => $"[{Called}, {(Returned is { } at ? at : "?")}] {Client}: {Action}";
@@ -28,13 +28,13 @@ public sealed class History
 
     public IReadOnlyCollection<Operation> Operations => _operations;
 
-    /// <summary>How many operations were answered.</summary>
+    /// <summary>How many operations got a response.</summary>
     public int Answers => Volatile.Read(ref _responses);
 
     /// <summary>Takes the time of a call, before its request is sent.</summary>
     public long Call() => Interlocked.Increment(ref _now);
 
-    /// <summary>Records an operation that was answered just now.</summary>
+    /// <summary>Records an operation that got its response just now.</summary>
     public void Answered(string key, string client, long called, KeyAction action)
     {
         _operations.Enqueue(new Operation(key, client, called, Interlocked.Increment(ref _now), action));

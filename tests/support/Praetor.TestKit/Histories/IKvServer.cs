@@ -1,7 +1,7 @@
 namespace Praetor.TestKit.Histories;
 
 /// <summary>
-/// A server as clients of the key/value store see it. Null stands for no answer, or for an error that leaves open
+/// A server as clients of the key/value store see it. Null stands for no response, or for an error that leaves open
 /// whether the operation took effect.
 /// </summary>
 public interface IKvServer

@@ -8,14 +8,14 @@ namespace Praetor.TestKit.Histories;
 public readonly record struct KeyState(string? Value, string? Holder);
 
 /// <summary>
-/// What a client did to a key, with the answer it received: the sequential model that histories are compared with.
+/// What a client did to a key, with the response it received: the sequential model that histories are compared with.
 /// </summary>
 public abstract record KeyAction
 {
     private KeyAction() { }
 
     /// <summary>Does it to a key.</summary>
-    /// <returns>The state after it; null if the answer is impossible in this state.</returns>
+    /// <returns>The state after it; null if the response is impossible in this state.</returns>
     public abstract KeyState? Apply(KeyState state);
 
     private static KeyState? Choose(bool isPossible, bool? succeeded, KeyState state, KeyState after)
@@ -52,7 +52,7 @@ public abstract record KeyAction
     /// </summary>
     /// <param name="Expected">The value of that version; null for a key that must not exist.</param>
     /// <param name="Value">The new value.</param>
-    /// <param name="Succeeded">The answer; null if none came.</param>
+    /// <param name="Succeeded">The response; null if none came.</param>
     public sealed record CompareAndSet(string? Expected, string Value, bool? Succeeded) : KeyAction
     {
         public override KeyState? Apply(KeyState state) =>

@@ -23,7 +23,7 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
     ];
 
     /// <summary>
-    /// Whether all answers are explained. Unanswered operations that are not in order never took effect.
+    /// Whether all responses are explained. Pending operations that are not in order never took effect.
     /// </summary>
     public bool IsComplete(Configuration configuration) => configuration.First == _responded.Length;
 
@@ -57,8 +57,8 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
             successors.Add(next);
         }
 
-        // Most unanswered operations either took effect at once or never: they are tried when nothing else explains the
-        // answers.
+        // Most pending operations either took effect at once or never: they are tried when nothing else explains the
+        // responses.
         successors.Reverse();
         successors.InsertRange(0, Pending(configuration, firstReturn));
         return successors;

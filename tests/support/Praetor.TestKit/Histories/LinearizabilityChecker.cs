@@ -2,7 +2,7 @@ namespace Praetor.TestKit.Histories;
 
 /// <summary>
 /// Decides whether a history is linearizable: whether each operation can be given one instant between its call and its
-/// answer, so that the answers are those of a single machine that does one operation after the other.
+/// response, so that the responses are those of a single machine that does one operation after the other.
 /// </summary>
 /// <remarks>
 /// The search is that of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with the memory of Lowe
@@ -83,7 +83,7 @@ public static class LinearizabilityChecker
 /// <summary>A key whose operations are not linearizable.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="State">
-/// The last state of the key that explains all answers before <paramref name="Unexplained"/>.
+/// The last state of the key that explains all responses before <paramref name="Unexplained"/>.
 /// </param>
 /// <param name="Unexplained">The first operation that no order explains.</param>
 /// <param name="Around">The operations of the key up to it, the latest last.</param>

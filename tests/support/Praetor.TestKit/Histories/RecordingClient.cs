@@ -5,7 +5,7 @@ namespace Praetor.TestKit.Histories;
 /// <summary>A client that records each operation on a key as it saw it.</summary>
 public sealed class RecordingClient(string name, History history)
 {
-    /// <summary>Reads a key; null if there was no answer, and then nothing is recorded.</summary>
+    /// <summary>Reads a key; null if there was no response, and then nothing is recorded.</summary>
     public async Task<SeenKey?> ReadAsync(IKvServer server, string key)
     {
         var called = history.Call();

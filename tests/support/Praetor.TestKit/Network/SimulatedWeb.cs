@@ -3,13 +3,14 @@ using Praetor.Foundation.Network;
 namespace Praetor.TestKit.Network;
 
 /// <summary>
-/// Answers the requests that a server sends to identity providers, and keeps them. By default nothing can be reached.
+/// Responds to the requests that a server sends to identity providers, and keeps them. By default nothing can be
+/// reached.
 /// </summary>
 public sealed class SimulatedWeb : IWebClient
 {
     public Func<WebCall, WebReply> Answer { get; set; } = static _ => throw new IOException("Connection refused");
 
-    /// <summary>Answers are held back until this completes.</summary>
+    /// <summary>Responses are held back until this completes.</summary>
     public Task Released { get; set; } = Task.CompletedTask;
 
     public List<WebCall> Requests { get; } = [];

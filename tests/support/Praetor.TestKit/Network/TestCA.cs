@@ -46,7 +46,7 @@ public sealed class TestCA : IDisposable
         return (Sign(request, name), key.ExportECPrivateKeyPem());
     }
 
-    /// <summary>The same with the serial number of another authority's own certificate.</summary>
+    /// <summary>The same with the serial number of another CA's own certificate.</summary>
     public (string Certificate, string Key) IssueWithSerialOf(TestCA other, string name)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -81,7 +81,7 @@ public sealed class TestCA : IDisposable
         }
 
         request.CertificateExtensions.Add(names.Build());
-        using var issuer = _certificate.GetECDsaPrivateKey()!; // All authorities here have one.
+        using var issuer = _certificate.GetECDsaPrivateKey()!; // All CAs here have one.
         using var signed = request.Create(
             _certificate.SubjectName,
             X509SignatureGenerator.CreateForECDsa(issuer),

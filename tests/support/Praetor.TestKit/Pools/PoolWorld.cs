@@ -206,7 +206,7 @@ public sealed class PoolMember : IAsyncDisposable
         return events;
     }
 
-    /// <summary>Stops answering without a leave message, as after a crash. A loop that died fails the test.</summary>
+    /// <summary>Stops responding without a leave message, as after a crash. A loop that died fails the test.</summary>
     public async Task StopAsync()
     {
         _stopping.Cancel();

@@ -8,7 +8,7 @@ using Praetor.Foundation.Text;
 namespace Praetor.TestKit.Signing;
 
 /// <summary>
-/// Answers as Vault's engine <c>pki</c> and its tokens do, as far as the certificate authority uses them.
+/// Responds as Vault's engine <c>pki</c> and its tokens do, as far as the certificate authority uses them.
 /// tests/end-to-end/walkthroughs/mesh.sh does the same with a real Vault.
 /// </summary>
 public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)

@@ -10,7 +10,7 @@ namespace Praetor.TestKit.Storage;
 /// <param name="time">For slow syncs; null where syncs are never slow.</param>
 public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
 {
-    // Null stands for a folder.
+    // Null stands for a directory.
     private SortedDictionary<string, SimFile?> _names = new(StringComparer.Ordinal);
     private SortedDictionary<string, SimFile?> _durableNames = new(StringComparer.Ordinal);
     private readonly List<(string DirectoryPath, Action<SortedDictionary<string, SimFile?>> Change)> _unsynced = [];
@@ -28,10 +28,10 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     /// <summary>Whether syncs fail; what they should have made durable is as lost as before.</summary>
     public bool FailsSyncs { get; set; }
 
-    /// <summary>Whether syncing a folder fails.</summary>
+    /// <summary>Whether syncing a directory fails.</summary>
     public bool FailsDirectorySyncs { get; init; }
 
-    /// <summary>Called with the folder before it is synced; may throw the failure of that sync.</summary>
+    /// <summary>Called with the directory before it is synced; may throw the failure of that sync.</summary>
     public Action<string>? BeforeDirectorySync { get; set; }
 
     /// <summary>How long a sync takes.</summary>
@@ -50,7 +50,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     public int OpenFiles { get; private set; }
 
     /// <summary>
-    /// Whether it refuses, as Windows does, to replace an open file and to rename a folder in which a file is open.
+    /// Whether it refuses, as Windows does, to replace an open file and to rename a directory in which a file is open.
     /// </summary>
     public bool RenamesAsWindows { get; init; }
 
@@ -78,7 +78,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     }
 
     /// <summary>
-    /// The process is killed and the machine lives on: everything written is still to be read, and what was not synced
+    /// The process is killed and the host lives on: everything written is still to be read, and what was not synced
     /// may still be lost when the power fails later.
     /// </summary>
     public void Kill()
@@ -195,7 +195,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
             throw new StorageException($"syncing the directory {path}: input/output error");
         }
 
-        // As a journal does: what came before the last change of this folder is kept with it.
+        // As a journal does: what came before the last change of this directory is kept with it.
         var count = _unsynced.FindLastIndex(change => change.DirectoryPath == path) + 1;
         foreach (var (_, change) in _unsynced.Take(count))
         {

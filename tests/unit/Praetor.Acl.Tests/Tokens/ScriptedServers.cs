@@ -25,7 +25,7 @@ internal sealed class ScriptedServers(TimeProvider time) : IServerLink
             Rules = """key "a" { policy = "read" } key "b" { policy = "deny" }""",
         };
 
-    /// <summary>What every call is answered with, if not null.</summary>
+    /// <summary>The response to every call, if not null.</summary>
     public string? Error { get; set; }
 
     /// <summary>Whether only the leader has the token.</summary>

@@ -10,7 +10,7 @@ using Xunit;
 namespace Praetor.Acl.Tests.Tokens;
 
 /// <summary>
-/// A client agent's resolver in simulated time. Rights are shown as those of the keys a, b and c that may be read.
+/// A client agent's resolver in simulated time. Permissions are shown as those of the keys a, b and c that may be read.
 /// </summary>
 public sealed class TokenResolverTests
 {
@@ -239,7 +239,7 @@ public sealed class TokenResolverTests
         });
 
     /// <summary>
-    /// No change alters the rules here, but a stream that shares the answers of other datacenters must end.
+    /// No change alters the rules here, but a stream that shares the responses of other datacenters must end.
     /// </summary>
     [Theory]
     [InlineData("local")]

@@ -221,7 +221,7 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
-    /// <summary>The server that has just joined may be the one that answers, and does not have all data yet.</summary>
+    /// <summary>The server that has just joined may be the one that responds, and does not have all data yet.</summary>
     [Fact]
     public void After_a_server_has_joined_the_catalog_is_not_read_from_a_server_that_is_still_starting()
     {
@@ -467,7 +467,7 @@ public sealed class AntiEntropyLoopTests
         );
 
     /// <summary>
-    /// Bug: the second machine's node was refused, and it deleted the services and checks of the first, with their
+    /// Bug: the second host's node was rejected, and it deleted the services and checks of the first, with their
     /// sessions.
     /// </summary>
     [Theory]

@@ -29,16 +29,16 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     /// <summary>Whether the server has not applied its log yet, so that stale reads find nothing.</summary>
     public bool IsStarting { get; set; }
 
-    /// <summary>The names of the services whose registration is refused.</summary>
+    /// <summary>The names of the services whose registration is rejected.</summary>
     public SortedSet<string> Rejected { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The tokens whose writes are denied.</summary>
     public SortedSet<string> DeletedTokens { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Whether the node is healthy, so that its name is refused to another ID.</summary>
+    /// <summary>Whether the node is healthy, so that its name is denied to another ID.</summary>
     public bool IsNameReserved { get; set; }
 
-    /// <summary>What refusals are.</summary>
+    /// <summary>What rejections are.</summary>
     public RpcErrorCode RejectsWith { get; set; } = RpcErrorCode.PermissionDenied;
 
     /// <summary>All that was asked, by method.</summary>
@@ -84,7 +84,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
         }
 
         var reply = Answer(method, request!);
-        // The answer may be lost although the thing is done.
+        // The response may be lost although the thing is done.
         return random.NextDouble() < FailureShare ? Failure()
             : reply is RpcError rejection ? rejection
             : (TReply)reply;

@@ -17,7 +17,7 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Caching;
 
-/// <summary>What clients get from the agent's cache, against servers whose answers a test writes.</summary>
+/// <summary>What clients get from the agent's cache, against servers whose responses a test writes.</summary>
 public sealed class AgentCacheTests : IAsyncDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
@@ -73,8 +73,8 @@ public sealed class AgentCacheTests : IAsyncDisposable
     }
 
     /// <summary>
-    /// Bug: a server that stops answers waiting queries at once, and the cache asked it without a pause until it was
-    /// gone.
+    /// Bug: a server that stops responds to waiting queries at once, and the cache asked it without a pause until it
+    /// was gone.
     /// </summary>
     [Fact]
     public async Task Unchanged_response_delays_the_next_query()
@@ -120,7 +120,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
         await first;
         (await _servers.NextAsync()).Answer(RpcError.PermissionDenied);
 
-        // The cache answers until it has taken the refusal in; then it asks a server again.
+        // The cache responds until it has taken the rejection in; then it asks a server again.
         var refetch = _servers.NextAsync();
         Task<CachedReply<IndexedServiceNodes>> requested;
         do

@@ -9,8 +9,8 @@ namespace Praetor.Agent.Tests.Loops;
 public sealed class QueryWatchTests
 {
     /// <summary>
-    /// Bug: a server that stops answers waiting queries at once. The watch asked again without a pause, and since such
-    /// a call completes without waiting where the server is in the process, the agent did not end.
+    /// Bug: a server that stops responds to waiting queries at once. The watch asked again without a pause, and since
+    /// such a call completes without waiting where the server is in the process, the agent did not end.
     /// </summary>
     [Fact]
     public async Task Unchanged_response_delays_the_next_query()
@@ -28,7 +28,7 @@ public sealed class QueryWatchTests
 
         var running = watch.RunAsync(stopping.Token);
 
-        // The first answer is new, the second is not.
+        // The first response is new, the second is not.
         Assert.Equal(2, calls);
         stopping.Cancel();
         await running;
@@ -40,7 +40,7 @@ public sealed class QueryWatchTests
         }
     }
 
-    /// <summary>Bug: the loop slept on, and used the last answer until something else changed.</summary>
+    /// <summary>Bug: the loop slept on, and used the last response until something else changed.</summary>
     [Fact]
     public async Task An_unexpected_exception_in_a_watch_wakes_its_loop_and_ends_it()
     {

@@ -3,7 +3,7 @@ using Praetor.Gossip.Serf;
 
 namespace Praetor.Agent.Tests.Membership;
 
-/// <summary>Members to be judged.</summary>
+/// <summary>Members to be evaluated.</summary>
 internal static class Members
 {
     public static SerfMember Of(

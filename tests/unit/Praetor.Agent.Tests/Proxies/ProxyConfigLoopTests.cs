@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Proxies;
 
-/// <summary>What configuration entries say about the agent's proxies, as a server answers it.</summary>
+/// <summary>What configuration entries say about the agent's proxies, as a server returns it.</summary>
 public sealed class ProxyConfigLoopTests : IServerLink
 {
     private readonly SimWorld _world = new(seed: 4);

@@ -107,7 +107,7 @@ public sealed class BatchTests
     }
 
     /// <summary>
-    /// The answers to random requests that compete for IDs and ports, and the state before and after a restart.
+    /// The responses to random requests that compete for IDs and ports, and the state before and after a restart.
     /// </summary>
     private static List<string?> OutcomeOf(int seed, bool isAtOnce)
     {

@@ -22,9 +22,9 @@ using Xunit;
 namespace Praetor.Agent.Tests.Registration;
 
 /// <summary>
-/// Issue 13 (3). Goal: when the agent has answered a registration, a report or a maintenance request, the catalog has
-/// the change. Method: a whole agent over a naive catalog whose answers take some milliseconds, looked at right after
-/// each call.
+/// Issue 13 (3). Goal: when the agent has responded to a registration, a report or a maintenance request, the catalog
+/// has the change. Method: a whole agent over a naive catalog whose responses take some milliseconds, looked at right
+/// after each call.
 /// </summary>
 public sealed class CatalogBeforeResponseTests
 {

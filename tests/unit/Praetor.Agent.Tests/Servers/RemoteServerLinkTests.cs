@@ -43,7 +43,7 @@ public sealed class RemoteServerLinkTests
         Assert.False(IsSentAgain(AclMethods.BootstrapTokens, new(), broken));
     }
 
-    /// <summary>Bug: an agent that every server refused wrote the same warning five times a second.</summary>
+    /// <summary>Bug: an agent that every server rejected wrote the same warning five times a second.</summary>
     [Fact]
     public void Servers_that_reject_every_call_cost_one_log_line_in_ten_seconds()
     {
@@ -74,7 +74,7 @@ public sealed class RemoteServerLinkTests
     }
 
     /// <summary>
-    /// A server that refuses for its rate limit has done nothing, and another one may have less to do.
+    /// A server that rejects a call for its rate limit has done nothing, and another one may have less to do.
     /// </summary>
     [Fact]
     public void A_request_above_the_limit_of_a_server_is_sent_again()
@@ -116,7 +116,7 @@ public sealed class RemoteServerLinkTests
     }
 
     /// <summary>
-    /// Bug: an agent that had not joined yet answered DNS and HTTP after seven seconds; resolvers give up before.
+    /// Bug: an agent that had not joined yet responded to DNS and HTTP after seven seconds; resolvers give up before.
     /// </summary>
     [Fact]
     public void A_call_without_any_known_server_fails_at_once()

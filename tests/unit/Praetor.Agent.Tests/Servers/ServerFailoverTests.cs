@@ -56,7 +56,7 @@ public sealed class ServerFailoverTests
                 Assert.Equal("rpc error making call: No cluster leader", result.Error?.Text);
                 Assert.Equal(1, servers.Held);
                 Assert.Empty(log.Lines);
-                // The next one may still answer stale reads.
+                // The next one may still respond to stale reads.
                 Assert.NotEqual(first, link.Servers[0]);
             }
         );
@@ -193,7 +193,7 @@ public sealed class ServerFailoverTests
 
         public PoolMember[] Members => members;
 
-        /// <summary>They never answer, and keep their connections open.</summary>
+        /// <summary>They never respond, and keep their connections open.</summary>
         public HashSet<ServerAddress> Hanging { get; } = [];
 
         public HashSet<ServerAddress> Leaderless { get; } = [];
@@ -203,7 +203,7 @@ public sealed class ServerFailoverTests
         /// <summary>For how many more requests the connection breaks, each after ten seconds.</summary>
         public int Breaks { get; set; }
 
-        /// <summary>How many requests a server without a leader has held and refused.</summary>
+        /// <summary>How many requests a server without a leader has held and rejected.</summary>
         public int Held { get; private set; }
 
         public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

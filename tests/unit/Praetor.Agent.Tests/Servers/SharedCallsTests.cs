@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Servers;
 
-/// <summary>Which calls reach a server that answers when the test says so, in simulated time.</summary>
+/// <summary>Which calls reach a server that responds when the test says so, in simulated time.</summary>
 public sealed class SharedCallsTests : IServerLink, IDisposable
 {
     private readonly SimWorld _world = new(1);

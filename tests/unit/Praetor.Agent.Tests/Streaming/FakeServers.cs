@@ -8,12 +8,12 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Agent.Tests.Streaming;
 
-/// <summary>Servers whose subscriptions a test writes, and which answer every call with the index 99.</summary>
+/// <summary>Servers whose subscriptions a test writes, and which respond to every call with the index 99.</summary>
 internal sealed class FakeServers : IServerLink, IRemoteSubscriptions
 {
     private readonly Channel<FakeSubscription> _begun = Channel.CreateUnbounded<FakeSubscription>();
 
-    /// <summary>How many calls were answered.</summary>
+    /// <summary>How many calls got a response.</summary>
     public int Calls { get; private set; }
 
     public QueryOptions? LastQuery { get; private set; }

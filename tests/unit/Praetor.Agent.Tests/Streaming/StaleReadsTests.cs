@@ -14,7 +14,7 @@ using Xunit;
 namespace Praetor.Agent.Tests.Streaming;
 
 /// <summary>
-/// When stale reads are answered from a view, in simulated time. The server's subscriptions are silent after their
+/// When stale reads are served from a view, in simulated time. The server's subscriptions are silent after their
 /// snapshot.
 /// </summary>
 public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions

@@ -10,7 +10,7 @@ namespace Praetor.Certificates.Tests.Trust;
 /// <param name="Key">The key of the first.</param>
 /// <param name="Host">The host that is verified; empty for none.</param>
 /// <param name="IsServer">Whether the peer is the server.</param>
-/// <param name="Error">Why Go refuses the peer; empty if it accepts it.</param>
+/// <param name="Error">Why Go rejects the peer; empty if it accepts it.</param>
 internal sealed record GoChain(
     string CACertificates,
     string Certificates,

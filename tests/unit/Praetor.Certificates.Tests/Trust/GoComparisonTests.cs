@@ -11,7 +11,7 @@ using Xunit;
 namespace Praetor.Certificates.Tests.Trust;
 
 /// <summary>
-/// Goal: we accept the chains that Go's crypto/x509 accepts, and refuse the others. Method: Go generates chains with
+/// Goal: we accept the chains that Go's crypto/x509 accepts, and reject the others. Method: Go generates chains with
 /// look-alikes, expired and cross-signed issuers, constraints, key usages and odd names, and gives its verdict on each.
 /// </summary>
 [Trait("Needs", "Go")]

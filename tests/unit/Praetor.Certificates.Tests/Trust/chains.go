@@ -88,7 +88,7 @@ func generate() chain {
 
 	own, issuer := leaf(), path[len(path)-1]
 	switch random.Intn(20) {
-	case 0: // A look-alike: the issuer and serial number of an authority, signed by a stranger.
+	case 0: // A look-alike: the issuer and serial number of a CA, signed by an unrelated key.
 		model := pick(path...).template
 		own.SerialNumber = model.SerialNumber
 		issuer = issue(authority(model.Issuer.CommonName), pick(allKeys...), nil)
@@ -223,7 +223,7 @@ func purposes(it *x509.Certificate) {
 	}
 }
 
-// Written as bytes, because Go's own encoder refuses or repairs some of them.
+// Written as bytes, because Go's own encoder rejects or repairs some of them.
 func names(it *x509.Certificate) {
 	name := func(tag int, value string) asn1.RawValue {
 		return asn1.RawValue{Class: asn1.ClassContextSpecific, Tag: tag, Bytes: []byte(value)}

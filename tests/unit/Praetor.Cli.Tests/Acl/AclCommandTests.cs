@@ -209,7 +209,7 @@ public sealed class AclCommandTests
     }
 
     /// <summary>
-    /// Answers a read with the stored object and a write with its body, so that the output shows what was sent.
+    /// Responds to a read with the stored object and a write with its body, so that the output shows what was sent.
     /// </summary>
     private sealed class EchoingAgent(string stored) : HttpMessageHandler
     {

@@ -10,7 +10,7 @@ namespace Praetor.Cli.Tests.Connecting;
 /// <summary>
 /// Bug: <c>kv delete -recurse x/..</c> emptied the whole store, because the client repeated the DELETE at the cleaned
 /// path that the server redirected it to. The framework can follow redirects below the handler that other tests
-/// replace, so a socket answers.
+/// replace, so a socket responds.
 /// </summary>
 public sealed class RedirectTests : IDisposable
 {

@@ -9,8 +9,8 @@ using Xunit;
 namespace Praetor.Cli.Tests.Connecting;
 
 /// <summary>
-/// Which agents are trusted. TLS happens below the handler that other tests replace, so here a socket of this machine
-/// answers one request each time.
+/// Which agents are trusted. TLS happens below the handler that other tests replace, so here a socket of this host
+/// responds to one request each time.
 /// </summary>
 public sealed class TlsTests : IDisposable
 {

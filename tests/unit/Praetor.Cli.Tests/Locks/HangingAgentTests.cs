@@ -24,7 +24,7 @@ public sealed class HangingAgentTests
         Assert.Equal(1, run.Exit);
     }
 
-    /// <summary>Bug: neither the timeout nor a signal ended the wait for the answer to the acquiring write.</summary>
+    /// <summary>Bug: neither the timeout nor a signal ended the wait for the response to the acquiring write.</summary>
     [Fact]
     public async Task An_acquiring_write_that_hangs_times_out()
     {
@@ -90,7 +90,7 @@ public sealed class HangingAgentTests
         }
     }
 
-    /// <summary>Gives a session and a free lock, and then answers nothing.</summary>
+    /// <summary>Gives a session and a free lock, and then stops responding.</summary>
     private sealed class HangingAgent : HttpMessageHandler
     {
         public TaskCompletionSource Hanging { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);

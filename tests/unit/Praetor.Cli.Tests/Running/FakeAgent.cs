@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Praetor.Cli.Tests.Running;
 
-/// <summary>Answers requests as a script says, in its order, and keeps what was asked.</summary>
+/// <summary>Responds to requests as a script says, in its order, and keeps what was asked.</summary>
 internal sealed class FakeAgent(IReadOnlyList<Exchange> script) : HttpMessageHandler
 {
     private int _next;
@@ -62,14 +62,14 @@ internal sealed class FakeAgent(IReadOnlyList<Exchange> script) : HttpMessageHan
     }
 }
 
-/// <summary>A request that is expected and the answer to it.</summary>
+/// <summary>A request that is expected and the response to it.</summary>
 /// <param name="Request">Method and path, or method and URL.</param>
 /// <param name="Sent">What must be sent with it; null for anything.</param>
 internal sealed record Exchange(string Request, HttpStatusCode Status, string Body, string? Sent = null)
 {
-    /// <summary>An answer that is no text, instead of the body.</summary>
+    /// <summary>A response that is no text, instead of the body.</summary>
     public byte[]? Bytes { get; init; }
 
-    /// <summary>The index of the answer; 0 for none.</summary>
+    /// <summary>The index of the response; 0 for none.</summary>
     public int Index { get; init; }
 }

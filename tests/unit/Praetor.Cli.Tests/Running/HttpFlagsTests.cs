@@ -100,7 +100,7 @@ public sealed class HttpFlagsTests
     [Fact]
     public async Task Refused_connection_gives_the_error_text_of_Go()
     {
-        // Port 1 of this machine: nothing listens there, and nothing leaves the machine.
+        // Port 1 of this host: nothing listens there, and nothing leaves the host.
         using var client = new RestClient.ApiClient(new RestClient.ClientSettings { Address = "127.0.0.1:1" });
 
         var rejected = await Assert.ThrowsAsync<RestClient.ApiException>(() =>

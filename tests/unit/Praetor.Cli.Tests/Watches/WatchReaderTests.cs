@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Praetor.Cli.Tests.Watches;
 
-/// <summary>Which changes a watch hands to its handler, from the answers of a scripted agent.</summary>
+/// <summary>Which changes a watch hands to its handler, from the responses of a scripted agent.</summary>
 public sealed class WatchReaderTests
 {
     [Fact]

@@ -11,7 +11,7 @@ internal sealed class CoreBench
     private readonly RaftEffects _effects = new();
     private TimeSpan _now;
 
-    /// <param name="voters">The group; the core is "a", if it is among them.</param>
+    /// <param name="voters">The cluster; the core is "a", if it is among them.</param>
     /// <param name="term">The term on disk.</param>
     /// <param name="entryTerms">
     /// The terms of the log's entries on disk, of which the first is the configuration.
@@ -60,7 +60,7 @@ internal sealed class CoreBench
 
     public List<(RaftRequest Request, RequestEnd End, LogIndex Index)> Ended { get; } = [];
 
-    /// <summary>What the last step refused, and why.</summary>
+    /// <summary>What the last step rejected, and why.</summary>
     public IReadOnlyList<(ServerId From, string Reason)> Rejections => _effects.Rejections;
 
     /// <summary>All that the last step asked for.</summary>
@@ -140,7 +140,7 @@ internal sealed class CoreBench
             }
         );
 
-    /// <summary>A follower refuses what came after an index.</summary>
+    /// <summary>A follower rejects what came after an index.</summary>
     public CoreBench Reject(string from, ulong previous, ulong lastLog) =>
         Receive(
             new RaftMessage.AppendReply(new ServerId(from), Me, Core.Term)
@@ -154,7 +154,7 @@ internal sealed class CoreBench
     /// <summary>What the core, a leader, knows of a follower.</summary>
     public Progress Follower(string id) => ((LeaderRole)Core.Role).Followers[new ServerId(id)];
 
-    /// <summary>A follower answers a heartbeat.</summary>
+    /// <summary>A follower responds to a heartbeat.</summary>
     public CoreBench Beat(string from, ulong round) =>
         Receive(new RaftMessage.HeartbeatReply(new ServerId(from), Me, Core.Term) { IsSuccess = true, Round = round });
 

@@ -61,7 +61,7 @@ public sealed class ElectionPaperTests
         Assert.All(bench.Sent.Cast<RaftMessage.RequestVote>(), request => Assert.True(request.IsPreVote));
     }
 
-    [Fact] // Two servers of three that campaign at once refuse each other. Waiting for the third cost an election timeout, though it had ended.
+    [Fact] // Two servers of three that campaign at once reject each other. Waiting for the third cost an election timeout, though it had ended.
     public void Candidate_retries_the_pre_vote_without_waiting_for_a_leader_that_has_exited()
     {
         var bench = new CoreBench().Receive(Entries("b", term: 1, previous: 1, previousTerm: 1, commit: 1));

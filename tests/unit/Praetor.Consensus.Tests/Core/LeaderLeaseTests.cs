@@ -9,7 +9,7 @@ public sealed class LeaderLeaseTests
 {
     private readonly CoreBench _bench = new CoreBench().Lead().Match("b", 2).Tick(0.1);
 
-    /// <summary>Bug: it stepped down, and the group had no leader until the followers' election timeout.</summary>
+    /// <summary>Bug: it stepped down, and the cluster had no leader until the followers' election timeout.</summary>
     [Fact]
     public void Leader_continues_after_a_stall_when_a_majority_responds_to_a_new_heartbeat()
     {
@@ -17,7 +17,7 @@ public sealed class LeaderLeaseTests
         Assert.True(IsInDoubt);
 
         _bench.Beat("b", round - 1).Match("c", 2);
-        Assert.True(IsInDoubt, "Answers from before the stall prove nothing.");
+        Assert.True(IsInDoubt, "Responses from before the stall prove nothing.");
 
         _bench.Beat("b", round).Tick(0.1);
         Assert.False(IsInDoubt);

@@ -5,7 +5,7 @@ using static Praetor.Consensus.Tests.Core.CoreBench;
 
 namespace Praetor.Consensus.Tests.Core;
 
-/// <summary>An operator's restore reaches some servers, and the group continues without it.</summary>
+/// <summary>An operator's restore reaches some servers, and the cluster continues without it.</summary>
 public sealed class LostRestoreTests
 {
     private static readonly ServerId B = new("b");

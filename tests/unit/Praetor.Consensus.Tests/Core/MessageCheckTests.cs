@@ -7,7 +7,7 @@ using static Praetor.Consensus.Tests.Core.CoreBench;
 namespace Praetor.Consensus.Tests.Core;
 
 /// <summary>
-/// The server port may be open to anyone: no message ends a server, or takes a group from its leader.
+/// The server port may be open to anyone: no message ends a server, or takes a cluster from its leader.
 /// </summary>
 public sealed class MessageCheckTests
 {

@@ -84,7 +84,7 @@ public sealed class RegressionTests
 
     /// <summary>
     /// Raft seed 2. A follower lacked the entry just before the leader's log, which is the last that the leader can ask
-    /// about. Its refusal was ignored, and it got neither entries nor a snapshot.
+    /// about. Its rejection was ignored, and it got neither entries nor a snapshot.
     /// </summary>
     [Fact]
     public void Follower_that_lacks_the_last_compacted_entry_gets_a_snapshot()
@@ -156,8 +156,8 @@ public sealed class RegressionTests
     }
 
     /// <summary>
-    /// Catch-up seed 1. Each retry of an unanswered probe sent its batch again, ten times a second. On a slow link the
-    /// copies took minutes, and the entries behind them waited.
+    /// Catch-up seed 1. Each retry of a probe without a response sent its batch again, ten times a second. On a slow
+    /// link the copies took minutes, and the entries behind them waited.
     /// </summary>
     [Fact]
     public void Retry_of_a_probe_has_no_entries_until_the_follower_responds()

@@ -98,7 +98,7 @@ public sealed class ReplicationPaperTests
         Assert.Equal(new LogIndex(4), bench.Core.Commit);
     }
 
-    [Fact] // 5.3: If the follower does not find an entry with the same index and term, it refuses the new entries.
+    [Fact] // 5.3: If the follower does not find an entry with the same index and term, it rejects the new entries.
     public void Follower_rejects_entries_after_a_gap_and_reports_its_last_index()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, previous: 5, previousTerm: 1, commit: 5, 1));
@@ -107,7 +107,7 @@ public sealed class ReplicationPaperTests
         Assert.Equal(default, bench.Core.Commit);
     }
 
-    [Fact] // 5.3, with the one hint that HashiCorp Raft's answer has: where the leader can go on.
+    [Fact] // 5.3, with the one hint that HashiCorp Raft's response has: where the leader can go on.
     public void Follower_rejects_a_conflict_with_the_last_index_that_can_match()
     {
         var bench = new CoreBench(term: 5, entryTerms: [1, 2, 4, 4]).Receive(Entries("b", 5, 4, 3, 0, 5));
@@ -186,7 +186,7 @@ public sealed class ReplicationPaperTests
         );
     }
 
-    [Fact] // 6.4: A read is confirmed by answers to messages that were sent after it was asked.
+    [Fact] // 6.4: A read is confirmed by responses to messages that were sent after it was asked.
     public void Read_is_not_confirmed_by_an_older_response()
     {
         var bench = new CoreBench().Lead().Match("b", 2);
@@ -198,7 +198,7 @@ public sealed class ReplicationPaperTests
         Assert.Equal((RequestEnd.Confirmed, 2UL), (bench.Ended[0].End, bench.Ended[0].Index.Value));
     }
 
-    [Fact] // 6.4: A follower answers a read when it has applied the read index, so it must learn that the index is committed.
+    [Fact] // 6.4: A follower responds to a read when it has applied the read index, so it must learn that the index is committed.
     public void Read_sends_the_commit_index_to_a_follower_that_lacks_it_and_only_once()
     {
         var bench = new CoreBench().Lead().Match("b", 2);

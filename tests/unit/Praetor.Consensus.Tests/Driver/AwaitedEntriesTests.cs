@@ -19,7 +19,7 @@ public sealed class AwaitedEntriesTests
 
     /// <summary>
     /// The old leader's loop was blocked while its successor was elected. The first batch that it takes replaces its
-    /// entry 3 and commits the replacement: the client whose write was lost got the answer that it was applied.
+    /// entry 3 and commits the replacement: the client whose write was lost got the response that it was applied.
     /// </summary>
     [Fact]
     public async Task Request_whose_entry_was_replaced_is_not_acknowledged()

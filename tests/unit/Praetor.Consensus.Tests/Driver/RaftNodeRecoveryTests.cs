@@ -257,7 +257,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Live([]);
     }
 
-    /// <summary>Issue 13.10: a corrupt entry in the middle is refused; accepting cuts the log there.</summary>
+    /// <summary>Issue 13.10: a corrupt entry in the middle is rejected; accepting cuts the log there.</summary>
     [Fact]
     public void Corrupt_entry_fails_the_start_and_the_log_is_truncated_if_the_operator_accepts()
     {

@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Driver;
 
-/// <summary>The whole driver of a group of one, in a simulated world.</summary>
+/// <summary>The whole driver of a cluster of one, in a simulated world.</summary>
 public sealed class RaftNodeTests
 {
     private static readonly ServerId One = new("one");

@@ -11,7 +11,7 @@ using static Praetor.Consensus.Tests.Log.LogTesting;
 
 namespace Praetor.Consensus.Tests.Log;
 
-/// <summary>What a crash may have done is mended; what no crash can have done is refused.</summary>
+/// <summary>What a crash may have done is mended; what no crash can have done is rejected.</summary>
 public sealed class LogRecoveryTests
 {
     private const string First = "raft/log/00000000000000000001.log";
@@ -161,7 +161,7 @@ public sealed class LogRecoveryTests
 
     /// <summary>
     /// Issue 13.11. A value held the bytes of a record that claims to have been written after everything before it was
-    /// durable. Its write was torn, and the server refused to start, for good.
+    /// durable. Its write was torn, and the server failed to start, for good.
     /// </summary>
     [Fact]
     public async Task A_value_that_holds_log_records_does_not_make_a_torn_write_corrupt()

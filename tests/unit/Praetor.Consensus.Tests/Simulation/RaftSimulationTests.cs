@@ -5,8 +5,8 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Simulation;
 
 /// <summary>
-/// Groups of one, three and five under faults. Goal: no safety property breaks at any step, and the group works again
-/// when the faults stop. Method: seeded runs of the real core, log and recovery. Long hunts:
+/// Clusters of one, three and five under faults. Goal: no safety property breaks at any step, and the cluster works
+/// again when the faults stop. Method: seeded runs of the real core, log and recovery. Long hunts:
 /// tests/simulation/Praetor.Simulation.
 /// </summary>
 public sealed class RaftSimulationTests

@@ -116,7 +116,7 @@ public sealed class SnapshotArchiveTests
     }
 
     /// <summary>
-    /// Bug: the leader adopted such an archive, followers refused its snapshot, and no write was committed any more.
+    /// Bug: the leader adopted such an archive, followers rejected its snapshot, and no write was committed any more.
     /// </summary>
     [Fact]
     public async Task Index_that_leaves_no_room_for_further_entries_is_rejected()

@@ -62,8 +62,8 @@ public sealed class SnapshotStoreTests
     }
 
     /// <summary>
-    /// Bug: two archives that were restored in the same millisecond were written to one folder. The leader ended, and
-    /// did not start again.
+    /// Bug: two archives that were restored in the same millisecond were written to one directory. The leader ended,
+    /// and did not start again.
     /// </summary>
     [Fact]
     public async Task Snapshots_that_begin_at_the_same_time_do_not_share_a_file()

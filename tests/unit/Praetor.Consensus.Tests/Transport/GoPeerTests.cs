@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>One group with a real HashiCorp Raft node, as leader and as follower.</summary>
+/// <summary>One cluster with a real HashiCorp Raft node, as leader and as follower.</summary>
 [Trait("Needs", "Go")]
 public sealed class GoPeerTests
 {
@@ -21,7 +21,8 @@ public sealed class GoPeerTests
     private static readonly MessageCodec OldLeader = new(new ServerId("old"), "127.0.13.18:8300");
 
     /// <summary>
-    /// 1. The Go server founds a group alone and adds two of ours; its entries arrive. 2. It hands over the leadership;
+    /// 1. The Go server founds a cluster alone and adds two of ours; its entries arrive. 2. It hands over the
+    /// leadership;
     ///    ours replicate
     /// to it. 3. Ours hand it back. 4. It restores a snapshot, which ours must install.
     /// </summary>
@@ -69,7 +70,7 @@ public sealed class GoPeerTests
     }
 
     /// <summary>
-    /// Our leader founds a group alone, compacts its log, and adds a Go server, which needs the snapshot and the log
+    /// Our leader founds a cluster alone, compacts its log, and adds a Go server, which needs the snapshot and the log
     /// behind it.
     /// </summary>
     [Fact]
@@ -123,7 +124,7 @@ public sealed class GoPeerTests
 
     /// <summary>
     /// Bug: the Go server has a snapshot at 100, and its log matches ours up to 105. Our leader's search skipped these
-    /// five entries, and the server refuses every probe below them.
+    /// five entries, and the server rejects every probe below them.
     /// </summary>
     [Fact]
     public async Task Go_server_whose_log_conflicts_soon_after_its_snapshot_catches_up()

@@ -8,7 +8,7 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>
-/// Bug: a reply counted for the server that was asked, whichever server had answered, so one follower could make a
+/// Bug: a reply counted for the server that was asked, whichever server had responded, so one follower could make a
 /// majority.
 /// </summary>
 public sealed class ReplySenderTests

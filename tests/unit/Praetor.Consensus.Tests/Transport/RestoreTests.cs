@@ -6,7 +6,7 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>
-/// An operator restores an archive: every server of the group gets its state, and writes go on behind it.
+/// An operator restores an archive: every server of the cluster gets its state, and writes go on behind it.
 /// </summary>
 public sealed class RestoreTests
 {

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>Groups of whole nodes that talk over TCP on loopback.</summary>
+/// <summary>Clusters of whole nodes that talk over TCP on loopback.</summary>
 public sealed class TcpGroupTests
 {
     private static readonly TimeSpan AtMost = TimeSpan.FromSeconds(30);
@@ -152,7 +152,7 @@ public sealed class TcpGroupTests
     }
 }
 
-/// <summary>A group that was founded together.</summary>
+/// <summary>A cluster that was founded together.</summary>
 internal sealed class TcpGroup(IReadOnlyList<TcpMember> members) : IAsyncDisposable
 {
     public IReadOnlyList<TcpMember> Members => members;

@@ -12,7 +12,7 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>
-/// A node of a real group: threads of its own, and TCP on loopback with the type byte that the server port expects.
+/// A node of a real cluster: threads of its own, and TCP on loopback with the type byte that the server port expects.
 /// </summary>
 internal sealed class TcpMember : IAsyncDisposable
 {

@@ -6,7 +6,7 @@ using Xunit;
 namespace Praetor.Dns.Tests.Answers;
 
 /// <summary>
-/// Goal: the same bytes as a real Consul, where the same is in the catalog. Method: questions it was asked.
+/// Goal: the same bytes as a real Consul, where the same is in the catalog. Method: queries that it received.
 /// </summary>
 public sealed class CapturedAnswerTests
 {

@@ -155,7 +155,7 @@ public sealed class ResponderTests
         Assert.Empty(Ask("ext.node.consul", RecordType.Cname).Answers);
     }
 
-    /// <summary>Bug: the alias was answered alone, and resolvers took it for an answer without addresses.</summary>
+    /// <summary>Bug: the alias was returned alone, and resolvers took it for a response without addresses.</summary>
     [Fact]
     public void CNAME_within_our_zone_comes_with_the_records_of_its_target()
     {
@@ -231,7 +231,7 @@ public sealed class ResponderTests
     }
 
     /// <summary>
-    /// Bug: one question became 3,600 queries of the catalog; later 33 queries, however long their replies were.
+    /// Bug: one DNS query became 3,600 queries of the catalog; later 33 queries, however long their replies were.
     /// </summary>
     [Theory]
     [InlineData(0, 17, 34)]
@@ -294,7 +294,7 @@ public sealed class ResponderTests
         Assert.Equal([Soa], Ask("web.service.consul", RecordType.Ptr).Authority);
     }
 
-    /// <summary>A service that has only IPv4 addresses is answered by a loop of its own.</summary>
+    /// <summary>A service that has only IPv4 addresses is served by a loop of its own.</summary>
     [Fact]
     public void IPv4_address_shared_by_two_instances_appears_once_in_the_response()
     {
@@ -613,7 +613,7 @@ public sealed class ResponderTests
         Assert.Equal(["OPT 4096 00080007000118000a0102"], response.Extras);
     }
 
-    /// <summary>Goal: the server learns who asks, and the client where else the answer is good.</summary>
+    /// <summary>Goal: the server learns who asks, and the client where else the response is good.</summary>
     [Theory]
     [InlineData("", "10.0.0.9", "")]
     [InlineData("0007000118000a0102", "10.1.2.0", " 00080007000118180a0102")]
@@ -728,8 +728,8 @@ public sealed class ResponderTests
     [Fact]
     public void A_response_costs_no_allocation_for_its_records()
     {
-        // Goal: nothing of ours on the heap. Method: a server that always gives the same complete answer. A debug build
-        // has the state of an async method there, once a question.
+        // Goal: nothing of ours on the heap. Method: a server that always gives the same complete response. A debug
+        // build has the state of an async method there, once per query.
         for (var i = 0; i < 20; i++)
         {
             _catalog.Add($"n{i}", $"10.1.0.{i}", "web", 80, HealthStatus.Passing);

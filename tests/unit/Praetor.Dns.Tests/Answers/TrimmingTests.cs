@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Praetor.Dns.Tests.Answers;
 
-/// <summary>The laws of leaving out, for catalogs, settings and questions of all kinds.</summary>
+/// <summary>The laws of leaving out, for catalogs, settings and queries of all kinds.</summary>
 public sealed class TrimmingTests
 {
     private static readonly Gen<Case> Cases = Gen.Select(
@@ -192,7 +192,8 @@ public sealed class TrimmingTests
     }
 
     /// <summary>
-    /// RFC 6891 section 6.1.1: a server that understands EDNS answers it with an OPT record. Consul leaves it out here.
+    /// RFC 6891 section 6.1.1: a server that understands EDNS responds to it with an OPT record. Consul leaves it out
+    /// here.
     /// </summary>
     [Fact]
     public void Trimmed_response_keeps_its_OPT_record()

@@ -43,15 +43,15 @@ internal sealed class Client(FakeCatalog catalog, DnsSettings settings, long now
     public Decoded Ask(string name, RecordType type, Transport transport = Transport.Udp, int? edns = null) =>
         Decoded.Read(AskRaw(Query(name, type, edns), transport));
 
-    /// <summary>The bytes of the answer; none if there is none.</summary>
+    /// <summary>The bytes of the response; none if there is none.</summary>
     public byte[] AskRaw(ReadOnlySpan<byte> packet, Transport transport = Transport.Udp)
     {
         var beginning = _responder.Begin(packet, transport, Sender, _answer, CancellationToken.None);
-        Assert.True(beginning.HasResponse, "the catalog answers at once");
+        Assert.True(beginning.HasResponse, "the catalog responds at once");
         return _answer[..beginning.Length];
     }
 
-    /// <summary>A question as resolvers ask it.</summary>
+    /// <summary>A query as resolvers send it.</summary>
     public static byte[] Query(string name, RecordType type, int? edns = null, ushort id = 7, byte[]? option = null)
     {
         var wire = DnsName.FromText(name)!;

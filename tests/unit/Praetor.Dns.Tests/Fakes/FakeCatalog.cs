@@ -6,7 +6,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Dns.Tests.Fakes;
 
 /// <summary>
-/// A server with a catalog in memory. It answers at once, as the one in the process does, or when told to.
+/// A server with a catalog in memory. It responds at once, as the one in the process does, or when told to.
 /// </summary>
 public sealed class FakeCatalog : IServerLink
 {
@@ -24,7 +24,7 @@ public sealed class FakeCatalog : IServerLink
     /// </summary>
     public bool IsConsul { get; set; }
 
-    /// <summary>How old stale answers are.</summary>
+    /// <summary>How old stale responses are.</summary>
     public TimeSpan LastContact { get; set; }
 
     /// <summary>What prepared queries find, by name.</summary>

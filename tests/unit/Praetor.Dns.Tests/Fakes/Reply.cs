@@ -2,13 +2,13 @@ using Praetor.Dns.Messages;
 
 namespace Praetor.Dns.Tests.Fakes;
 
-/// <summary>Answers as other DNS servers give them.</summary>
+/// <summary>Responses as other DNS servers give them.</summary>
 internal static class Reply
 {
     /// <summary>The types in <see cref="ToHosts"/>, in order.</summary>
     public static IReadOnlyList<RecordType> Types => [RecordType.Cname, RecordType.Txt, RecordType.A, RecordType.Aaaa];
 
-    /// <summary>An answer without records.</summary>
+    /// <summary>A response without records.</summary>
     public static byte[] Empty(ReadOnlySpan<byte> question, ResponseCode code)
     {
         byte[] reply = [.. question];
@@ -17,7 +17,7 @@ internal static class Reply
     }
 
     /// <summary>
-    /// An answer that the name is an alias of host.example.org, which has an IPv4 and an IPv6 address. Names are
+    /// A response that the name is an alias of host.example.org, which has an IPv4 and an IPv6 address. Names are
     /// compressed.
     /// </summary>
     /// <param name="question">Asks without EDNS for a name of two or more labels below example.org.</param>

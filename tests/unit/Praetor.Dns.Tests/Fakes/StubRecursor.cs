@@ -13,7 +13,7 @@ internal sealed class StubRecursor : IAsyncDisposable
     private readonly Func<byte[], IEnumerable<byte[]>> _answer;
     private readonly Task _running;
 
-    /// <param name="response">The messages that it sends for a question; none if it stays silent.</param>
+    /// <param name="response">The messages that it sends for a query; none if it stays silent.</param>
     public StubRecursor(Func<byte[], IEnumerable<byte[]>> response)
     {
         _answer = response;
@@ -24,7 +24,7 @@ internal sealed class StubRecursor : IAsyncDisposable
 
     public IPEndPoint Address { get; }
 
-    /// <summary>The questions that came.</summary>
+    /// <summary>The queries that arrived.</summary>
     public List<byte[]> Questions { get; } = [];
 
     public async ValueTask DisposeAsync()

@@ -84,7 +84,7 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     /// <summary>
-    /// Bug: the kernel chose the source, and a connected client, as resolvers are, dropped the answer.
+    /// Bug: the kernel chose the source, and a connected client, as resolvers are, dropped the response.
     /// </summary>
     [Theory]
     [InlineData("0.0.0.0")]
@@ -164,7 +164,7 @@ public sealed class DnsServerTests : IAsyncDisposable
         _catalog.Delay = delay;
         await waiting.SendAsync(Client.Query("web.service.consul", RecordType.A, id: 1));
 
-        // Needs no server, so it is answered though the others wait, whichever thread it comes to.
+        // Needs no server, so it gets a response though the others wait, whichever thread it comes to.
         await other.SendAsync(Client.Query("0a010001.addr.consul", RecordType.A, id: 2));
         Assert.Equal(2, (await ReceiveAsync(other)).Id);
 

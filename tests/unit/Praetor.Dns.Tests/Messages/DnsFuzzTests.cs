@@ -10,7 +10,7 @@ using Xunit;
 namespace Praetor.Dns.Tests.Messages;
 
 /// <summary>
-/// Packets of clients and of recursors, broken. They are refused with a value, never with an exception.
+/// Packets of clients and of recursors, broken. They are rejected with a value, never with an exception.
 /// </summary>
 public sealed class DnsFuzzTests
 {

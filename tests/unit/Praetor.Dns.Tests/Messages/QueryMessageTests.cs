@@ -69,7 +69,7 @@ public sealed class QueryMessageTests
     [Fact]
     public void Any_packet_gets_a_well_formed_response_or_no_response()
     {
-        // Goal: no packet breaks the agent. Method: captured questions with bytes changed, cut and added, and noise.
+        // Goal: no packet breaks the agent. Method: captured queries with bytes changed, cut and added, and noise.
         var catalog = new FakeCatalog();
         catalog.Add("n1", "10.0.0.1", "redis", 6379, HealthStatus.Passing);
         var client = new Client(catalog, Client.Settings with { AltDomain = "alt.test" });

@@ -51,7 +51,7 @@ public sealed class ReplyMessageTests
         Assert.Equal(isError, ReplyMessage.IsErrorWithoutQuestion(reply, Question));
     }
 
-    /// <summary>Bug: thousands of names behind a chain of thousands of pointers took 0.3 s for one answer.</summary>
+    /// <summary>Bug: thousands of names behind a chain of thousands of pointers took 0.3 s for one response.</summary>
     [Fact]
     public void Name_with_more_pointers_than_labels_is_not_read()
     {
@@ -85,7 +85,7 @@ public sealed class ReplyMessageTests
     }
 
     /// <summary>
-    /// Goal: no recursor can make the reader fail or run without end. Method: change and cut a good answer.
+    /// Goal: no recursor can make the reader fail or run without end. Method: change and cut a good response.
     /// </summary>
     [Fact]
     public void Parsing_a_damaged_response_throws_no_exception()

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Praetor.Dns.Tests.Recursion;
 
-/// <summary>Questions that other DNS servers answer, over real sockets.</summary>
+/// <summary>Queries that other DNS servers resolve, over real sockets.</summary>
 public sealed class RecursorTests
 {
     private static readonly SocketAddress Sender = new IPEndPoint(IPAddress.Loopback, 4000).Serialize();

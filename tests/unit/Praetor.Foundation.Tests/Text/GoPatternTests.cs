@@ -55,7 +55,7 @@ public sealed class GoPatternTests
         Assert.True(pattern.IsMatch(match ?? new string('a', 1000)));
     }
 
-    /// <summary>What Go's FindStringSubmatch answers.</summary>
+    /// <summary>What Go's FindStringSubmatch returns.</summary>
     [Theory]
     [InlineData("^geo-db-(.*?)-([^\\-]+?)$", "geo-db-customer-master", "geo-db-customer-master", "customer", "master")]
     [InlineData("(a+)(a*)", "baaa", "aaa", "aaa", "")]

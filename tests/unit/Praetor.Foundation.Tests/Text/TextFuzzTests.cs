@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Praetor.Foundation.Tests.Text;
 
-/// <summary>Texts that clients and operators write, broken: each is read or refused.</summary>
+/// <summary>Texts that clients and operators write, broken: each is read or rejected.</summary>
 public sealed class TextFuzzTests
 {
     [Fact]

@@ -81,7 +81,7 @@ public sealed class MsgPackWriterTests
     [Fact]
     public void A_reply_of_a_real_server_is_written_byte_for_byte()
     {
-        // The answer to Status.Leader, from reference traffic of Consul 1.10.12.
+        // The response to Status.Leader, from reference traffic of Consul 1.10.12.
         const string Captured =
             "83a54572726f72a0a353657101ad536572766963654d6574686f64ad5374617475732e4c6561646572"
             + "ae3132372e302e302e313a38333030";

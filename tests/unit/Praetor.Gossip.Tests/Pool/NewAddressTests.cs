@@ -76,7 +76,7 @@ public sealed class NewAddressTests
         });
 
     /// <summary>
-    /// A copy starts while the original is stalled: its port accepts connections, and nothing answers. Then the
+    /// A copy starts while the original is stalled: its port accepts connections, and nothing responds. Then the
     /// original is down for a restart. A firewall makes the copy believe that the original is gone from the start, so
     /// that only the check by the others protects it.
     /// </summary>

@@ -146,7 +146,7 @@ public sealed class PoolKeysTests
         });
 
     /// <summary>
-    /// 0: no key. 1: with a key, and nothing else. 2: what is sent is sealed. 3: what is not sealed is refused.
+    /// 0: no key. 1: with a key, and nothing else. 2: what is sent is sealed. 3: what is not sealed is rejected.
     /// </summary>
     private static LayerOptions Step(int step) =>
         new()

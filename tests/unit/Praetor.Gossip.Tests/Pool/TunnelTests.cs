@@ -27,7 +27,7 @@ public sealed class TunnelTests
             Assert.Equal(3, requested.Acks.Count);
             // The seventh carries the first member's acknowledgement of its own query.
             Assert.Equal(7, tunnels.PacketTunnels);
-            // A coordinate is learned only from the answer to a packet.
+            // A coordinate is learned only from the response to a packet.
             Assert.All(
                 members,
                 static it =>

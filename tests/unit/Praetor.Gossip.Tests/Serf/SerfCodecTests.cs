@@ -133,7 +133,7 @@ public sealed class SerfCodecTests
             }
         }
 
-        // What is inside of queries and their answers is of the same kinds.
+        // What is inside of queries and their responses is of the same kinds.
         var inside = messages.Select(message => SerfReader.Decode(message)).SelectMany(Payloads).ToList();
         return [.. messages, .. inside];
     }

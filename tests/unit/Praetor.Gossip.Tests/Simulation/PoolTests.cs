@@ -91,7 +91,7 @@ public sealed class PoolTests
     }
 
     /// <summary>
-    /// Bug: the copy of a machine was admitted, took over the original's node, and made the joins of all other agents
+    /// Bug: the copy of a host was admitted, took over the original's node, and made the joins of all other agents
     /// fail.
     /// </summary>
     [Fact]

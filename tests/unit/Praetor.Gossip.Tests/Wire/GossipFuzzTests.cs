@@ -12,7 +12,7 @@ namespace Praetor.Gossip.Tests.Wire;
 
 /// <summary>
 /// Goal: no peer brings us down or makes us take memory out of proportion. Method: real frames with things wrong; each
-/// is read, or refused by the one exception that the boundary catches.
+/// is read, or rejected by the one exception that the boundary catches.
 /// </summary>
 public sealed class GossipFuzzTests
 {

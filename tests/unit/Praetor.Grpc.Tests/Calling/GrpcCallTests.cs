@@ -80,7 +80,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
     }
 
     /// <summary>
-    /// Bug: the message was made before the budget refused it, so a transaction of 11 KB cost a gigabyte.
+    /// Bug: the message was made before the budget rejected it, so a transaction of 11 KB cost a gigabyte.
     /// </summary>
     [Fact]
     public async Task Batch_above_the_size_limit_of_agents_is_not_encoded()

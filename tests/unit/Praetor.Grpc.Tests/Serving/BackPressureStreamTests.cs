@@ -5,7 +5,7 @@ namespace Praetor.Grpc.Tests.Serving;
 
 public sealed class BackPressureStreamTests
 {
-    /// <summary>Bug: 100 KB of calls whose answers were never read held 280 MiB, for each connection.</summary>
+    /// <summary>Bug: 100 KB of calls whose responses were never read held 280 MiB, for each connection.</summary>
     [Fact]
     public async Task Nothing_is_read_while_a_write_is_blocked()
     {

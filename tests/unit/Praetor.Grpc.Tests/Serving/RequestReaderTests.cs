@@ -67,7 +67,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
         );
     }
 
-    /// <summary>Only the prefix is sent: the answer does not wait for the message.</summary>
+    /// <summary>Only the prefix is sent: the response does not wait for the message.</summary>
     [Theory]
     [InlineData("/hashicorp.consul.internal.operator.OperatorService/TransferLeader", GrpcMethods.SmallLengthMax + 1)]
     [InlineData("/hashicorp.consul.acl.ACLService/Logout", GrpcMethods.SmallLengthMax + 1)]

@@ -53,7 +53,7 @@ public sealed class UnreadRepliesTests : IAsyncDisposable
         await _connection.DisposeAsync();
     }
 
-    /// <summary>False if the call is refused, which the server does by headers that end the stream.</summary>
+    /// <summary>False if the call is rejected, which the server does by headers that end the stream.</summary>
     private async Task<bool> CallAsync()
     {
         // RFC 7541: POST and http from the static table, then two literals.

@@ -5,7 +5,7 @@ using Xunit;
 namespace Praetor.Http.Tests.Catalog;
 
 /// <summary>
-/// The answer about a service's health, which is encoded once for all clients: each still gets it in its own form.
+/// The response about a service's health, which is encoded once for all clients: each still gets it in its own form.
 /// </summary>
 public sealed class HealthEndpointsTests
 {

@@ -72,7 +72,7 @@ public sealed class CoordinateEndpointsTests
     }
 
     /// <summary>
-    /// Most clients accept gzip, and Consul's answer to them has the headers that it sets after the status.
+    /// Most clients accept gzip, and Consul's response to them has the headers that it sets after the status.
     /// </summary>
     [Fact]
     public async Task Node_without_a_coordinate_gets_404_with_an_index_header_if_the_client_accepts_gzip()

@@ -4,7 +4,7 @@ using Xunit;
 namespace Praetor.Http.Tests.Requests;
 
 /// <summary>
-/// Goal: contradictory options for reads are refused in Consul's words, and before anything is written.
+/// Goal: contradictory options for reads are rejected in Consul's words, and before anything is written.
 /// </summary>
 public sealed class ConsistencyTests
 {

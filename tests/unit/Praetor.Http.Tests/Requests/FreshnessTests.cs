@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Requests;
 
-/// <summary>How old answers may be: what requests and the configuration say, and what a server is asked then.</summary>
+/// <summary>
+/// How old responses may be: what requests and the configuration say, and what a server is asked then.
+/// </summary>
 public sealed class FreshnessTests
 {
     [Theory]

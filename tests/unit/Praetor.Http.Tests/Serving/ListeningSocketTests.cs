@@ -8,7 +8,7 @@ namespace Praetor.Http.Tests.Serving;
 public sealed class ListeningSocketTests
 {
     /// <summary>
-    /// Bug: the kernel took megabytes of an answer and then nothing for a long time, so a client that read slowly was
+    /// Bug: the kernel took megabytes of a response and then nothing for a long time, so a client that read slowly was
     /// disconnected as stalled.
     /// </summary>
     [Fact]

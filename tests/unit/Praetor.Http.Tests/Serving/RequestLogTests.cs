@@ -86,7 +86,7 @@ public sealed class RequestLogTests
     {
         using var log = new LogRecorder();
         Route[] routes = [new("/v1/kv/", ["GET"], FailAsync), new("/v1/acl/token/", ["GET"], FailAsync)];
-        // A request is logged after its answer; the server has logged all when it has stopped.
+        // A request is logged after its response; the server has logged all when it has stopped.
         await using (var server = await RunningServer.StartAsync(routes, loggers: log))
         {
             foreach (var target in targets)

@@ -20,7 +20,7 @@ public sealed class TxnEndpointsTests
     ];
 
     /// <summary>
-    /// Bug: the whole answer was encoded at once, and held for as long as the client did not read it.
+    /// Bug: the whole response was encoded at once, and held for as long as the client did not read it.
     /// </summary>
     [Theory]
     [InlineData("get")]

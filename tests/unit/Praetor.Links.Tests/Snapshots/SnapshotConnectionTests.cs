@@ -77,7 +77,7 @@ public sealed class SnapshotConnectionTests
     }
 
     /// <summary>
-    /// Bug: when the leader ended while it sent, an agent passed half an archive on as a complete answer.
+    /// Bug: when the leader ended while it sent, an agent passed half an archive on as a complete response.
     /// </summary>
     [Fact]
     public async Task An_archive_that_ends_too_early_is_a_broken_connection()
@@ -92,7 +92,7 @@ public sealed class SnapshotConnectionTests
     }
 
     /// <summary>
-    /// Bug: each caller that did not wait for the reply left a connection open, until the server refused the agent.
+    /// Bug: each caller that did not wait for the reply left a connection open, until the server rejected the agent.
     /// </summary>
     [Fact]
     public async Task The_connection_is_closed_when_the_caller_cancels()
@@ -124,8 +124,8 @@ public sealed class SnapshotConnectionTests
     }
 
     /// <summary>
-    /// Bug: a server that refuses an archive closes the connection before it has read all of it, and the client agent
-    /// answered with "Broken pipe" instead of the server's error.
+    /// Bug: a server that rejects an archive closes the connection before it has read all of it, and the client agent
+    /// responded with "Broken pipe" instead of the server's error.
     /// </summary>
     [Theory]
     [InlineData(true)]

@@ -53,7 +53,7 @@ public sealed class CallGraphTests
         Assert.Equal(["egress"], services[0].Gateways ?? []);
     }
 
-    /// <summary>Bug: 20 registrations made an answer of a gigabyte.</summary>
+    /// <summary>Bug: 20 registrations made a response of a gigabyte.</summary>
     [Theory]
     [InlineData(3, 9000, false)]
     [InlineData(3, 90_000, true)]

@@ -12,7 +12,7 @@ namespace Praetor.Mesh.Tests.Chains;
 
 /// <summary>
 /// Goal: no stored entry stops a server, which compiles chains while it applies the log. Method: random entries over a
-/// few names, most of which validation would refuse. Nothing may throw, and a chain that compiles must have every node
+/// few names, most of which validation would reject. Nothing may throw, and a chain that compiles must have every node
 /// and target that it refers to.
 /// </summary>
 public sealed class RandomChainTests

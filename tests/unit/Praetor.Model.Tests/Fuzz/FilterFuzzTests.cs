@@ -8,7 +8,8 @@ namespace Praetor.Model.Tests.Fuzz;
 
 /// <summary>
 /// Goal: no text that a client sends as a filter brings the agent down, or costs out of proportion. Method: the
-/// expressions that were compared with Consul's, with things wrong; each is read and applied, or refused with a reason.
+/// expressions that were compared with Consul's, with things wrong; each is read and applied, or rejected with a
+/// reason.
 /// </summary>
 public sealed class FilterFuzzTests
 {

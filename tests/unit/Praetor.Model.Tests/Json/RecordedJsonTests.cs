@@ -6,8 +6,8 @@ using Xunit;
 namespace Praetor.Model.Tests.Json;
 
 /// <summary>
-/// Goal: JSON as Consul 1.16.4 wrote and took it. Method: its answers decode and encode to the same text; requests
-/// sent to it decode, or fail with the words with which it refused them.
+/// Goal: JSON as Consul 1.16.4 wrote and took it. Method: its responses decode and encode to the same text; requests
+/// sent to it decode, or fail with the words with which it rejected them.
 /// </summary>
 public sealed class RecordedJsonTests
 {

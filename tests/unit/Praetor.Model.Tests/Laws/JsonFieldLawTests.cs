@@ -32,7 +32,7 @@ public sealed class JsonFieldLawTests
         /// <summary>The member becomes its type's zero or empty value.</summary>
         Empty,
 
-        /// <summary>The body is refused.</summary>
+        /// <summary>The body is rejected.</summary>
         Rejected,
     }
 

@@ -4,7 +4,7 @@ using Xunit;
 namespace Praetor.Platform.Tests.AutoJoin;
 
 /// <summary>
-/// Which keys sign the search of <c>retry_join</c>, with a home folder of the test and a simulated STS.
+/// Which keys sign the search of <c>retry_join</c>, with a home directory of the test and a simulated STS.
 /// </summary>
 public sealed class AwsCredentialSourceTests : IDisposable
 {
@@ -149,7 +149,7 @@ public sealed class AwsCredentialSourceTests : IDisposable
             <Expiration>2100-01-01T00:00:00Z</Expiration></Credentials></{action}Result></{action}Response>
             """;
 
-    /// <summary>Searches for instances; answers the ID of the key that signed the request to EC2.</summary>
+    /// <summary>Searches for instances; returns the ID of the key that signed the request to EC2.</summary>
     private async Task<string> SignerAsync()
     {
         using var network = new HttpMessageInvoker(_cloud, disposeHandler: false);

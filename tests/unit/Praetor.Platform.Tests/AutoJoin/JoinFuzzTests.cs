@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Praetor.Platform.Tests.AutoJoin;
 
-/// <summary>What operators write to name a provider, and what providers answer, broken.</summary>
+/// <summary>What operators write to name a provider, and what providers return, broken.</summary>
 public sealed class JoinFuzzTests : IDisposable
 {
     private const string Token = """{"access_token":"T"}""";
@@ -33,7 +33,7 @@ public sealed class JoinFuzzTests : IDisposable
             }
         );
 
-    /// <summary>The first byte says which provider answers, so that the bytes of a failure say all.</summary>
+    /// <summary>The first byte says which provider responds, so that the bytes of a failure say all.</summary>
     [Fact]
     [FuzzTarget(typeof(AzureInterfaces))]
     [FuzzTarget(typeof(GoogleInstances))]

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Praetor.Platform.Tests.AutoJoin;
 
-/// <summary>What each provider makes of answers in the form that its API documents.</summary>
+/// <summary>What each provider makes of responses in the form that its API documents.</summary>
 public sealed class JoinProvidersTests : IDisposable
 {
     private const string Compute = "https://compute.googleapis.com/compute/v1/projects/p1/aggregated/instances";

@@ -3,7 +3,7 @@ using System.Net;
 namespace Praetor.Platform.Tests.AutoJoin;
 
 /// <summary>
-/// Answers requests by the beginning of their URL, which a body follows after a space, and keeps them.
+/// Responds to requests by the beginning of their URL, which a body follows after a space, and keeps them.
 /// </summary>
 internal sealed class RecordedCloud(IReadOnlyDictionary<string, string> responses) : HttpMessageHandler
 {

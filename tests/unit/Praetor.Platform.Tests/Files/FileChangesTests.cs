@@ -25,7 +25,8 @@ public sealed class FileChangesTests : IDisposable
     }
 
     /// <summary>
-    /// Kubernetes replaces a mounted configuration through the link of its folder; the files' own links stay the same.
+    /// Kubernetes replaces a mounted configuration through the link of its directory; the files' own links stay the
+    /// same.
     /// </summary>
     [Fact]
     public void A_directory_that_is_replaced_through_a_link_is_a_change()

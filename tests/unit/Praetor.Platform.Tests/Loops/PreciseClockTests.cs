@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Praetor.Platform.Tests.Loops;
 
-/// <summary>On the real clock. A slow machine makes timers late, which no test here forbids.</summary>
+/// <summary>On the real clock. A slow host makes timers late, which no test here forbids.</summary>
 public sealed class PreciseClockTests
 {
     private static readonly PreciseClock Clock = PreciseClock.Instance;

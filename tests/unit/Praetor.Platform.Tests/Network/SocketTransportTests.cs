@@ -11,7 +11,7 @@ public sealed class SocketTransportTests : TransportContract
 {
     private static readonly IPEndPoint Anywhere = new(IPAddress.Loopback, 0);
 
-    // Streams of everybody on the machine go out at 127.0.0.1, and take its ports: here none is taken between two lines
+    // Streams of everybody on the host go out at 127.0.0.1, and take its ports: here none is taken between two lines
     // of a test.
     private static readonly IPEndPoint OwnAddress = IPEndPoint.Parse("127.0.0.8:0");
 

@@ -70,7 +70,7 @@ public sealed class SpanExportTests : IDisposable
     [Fact]
     public async Task Spans_above_the_limit_are_dropped_and_counted()
     {
-        // The collector does not answer the first request, so the queue is not emptied again.
+        // The collector does not respond to the first request, so the queue is not emptied again.
         Receive(flags: "01")?.Dispose();
         using var connection = await _collector.AcceptSocketAsync(_deadline.Token);
 

@@ -2,7 +2,7 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tests.Tls;
 
-/// <summary>A folder with the files of one agent.</summary>
+/// <summary>A directory with the files of one agent.</summary>
 internal sealed class TlsDirectory : IDisposable
 {
     private readonly string _path = Directory.CreateTempSubdirectory("praetor-tls-").FullName;
@@ -29,7 +29,7 @@ internal sealed class TlsDirectory : IDisposable
         return this;
     }
 
-    /// <summary>Writes the authority.</summary>
+    /// <summary>Writes the CA.</summary>
     public TlsDirectory Trusting(string ca)
     {
         File.WriteAllText(PathOf("ca.pem"), ca);

@@ -101,7 +101,7 @@ public sealed class TlsProfileTests : IDisposable
     }
 
     /// <summary>
-    /// Go needs no self-signed root, and estates with an intermediate authority in ca_file rely on that.
+    /// Go needs no self-signed root, and clusters with an intermediate CA in ca_file rely on that.
     /// </summary>
     [Fact]
     public async Task Intermediate_CA_is_trusted_without_its_root()

@@ -4,7 +4,7 @@ using System.Text;
 namespace Praetor.Probes.Tests.Docker;
 
 /// <summary>
-/// A container engine on a Unix socket, with the answers that Docker's documentation of its API shows: it has one
+/// A container engine on a Unix socket, with the responses that Docker's documentation of its API shows: it has one
 /// container, <c>web</c>, in which each command writes and returns the same.
 /// </summary>
 internal sealed class FakeEngine : IAsyncDisposable
@@ -44,7 +44,7 @@ internal sealed class FakeEngine : IAsyncDisposable
     /// <summary>Whether output follows the status 101, as with Docker itself, and not 200.</summary>
     public bool Upgrades { get; init; }
 
-    /// <summary>Another answer to the request whose first line contains a text.</summary>
+    /// <summary>Another response to the request whose first line contains a text.</summary>
     public (string Request, string Status, string Body)? Replaced { get; init; }
 
     /// <summary>Completes when the output of a command is sent.</summary>
@@ -109,7 +109,7 @@ internal sealed class FakeEngine : IAsyncDisposable
         }
     }
 
-    /// <returns>Whether the connection ends with the answer.</returns>
+    /// <returns>Whether the connection ends with the response.</returns>
     private async Task<bool> RespondAsync(NetworkStream connection, string line)
     {
         if (Replaced is var (request, status, body) && line.Contains(request, StringComparison.Ordinal))

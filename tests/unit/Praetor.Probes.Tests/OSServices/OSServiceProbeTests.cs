@@ -54,7 +54,7 @@ public sealed class OSServiceProbeTests
             await File.WriteAllTextAsync(file, $"#!/bin/sh\n{script}\n");
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserExecute);
             var probe = new OSServiceProbe(TimeProvider.System, new InitScripts(directory));
-            // A name cannot lead out of the folder.
+            // A name cannot lead out of the directory.
             foreach (var name in new[] { "web", "../../web" })
             {
                 var result = await Probing.RunAsync(probe, new CheckType { OSService = name });

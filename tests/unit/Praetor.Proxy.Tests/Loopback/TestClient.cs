@@ -14,7 +14,7 @@ namespace Praetor.Proxy.Tests.Loopback;
 /// </summary>
 internal sealed class TestClient : IDisposable
 {
-    /// <summary>The proxy has refused the connection, failed the handshake, or closed without a response.</summary>
+    /// <summary>The proxy has rejected the connection, failed the handshake, or closed without a response.</summary>
     public const int Closed = 0;
 
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

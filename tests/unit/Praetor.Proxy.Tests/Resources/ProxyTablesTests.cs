@@ -150,7 +150,7 @@ public sealed class ProxyTablesTests
         Assert.Equal(["b"], again[1].ResourceNamesSubscribe);
     }
 
-    /// <summary>What the proxy answers itself for each path, with this route before one that takes all.</summary>
+    /// <summary>What the proxy returns itself for each path, with this route before one that takes all.</summary>
     private async Task<List<int?>> StatusesAsync(string route, params string[] paths)
     {
         Assert.Null(

@@ -18,7 +18,7 @@ public sealed class RecordedResourcesTests
 
     private static readonly (string Certificate, string Key) Leaf = NewLeaf();
 
-    // The recordings with resources that the proxy refuses, and a part of each reason.
+    // The recordings with resources that the proxy rejects, and a part of each reason.
     private static readonly (string Recordings, string Reason)[] Rejected =
     [
         ("extension-lua*", "lua.v3.Lua is not implemented"),

@@ -22,7 +22,7 @@ public sealed class ServerDialerTests
     }
 
     /// <summary>
-    /// Bug: connections came from the address that the kernel chose, which a firewall for Consul's agents refuses.
+    /// Bug: connections came from the address that the kernel chose, which a firewall for Consul's agents rejects.
     /// </summary>
     [Theory]
     [InlineData("127.0.0.5", "127.0.0.5")]

@@ -98,7 +98,7 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         Assert.Equal(0, _budget.Held);
     }
 
-    /// <summary>Bug: the answers to pings were queued without a limit.</summary>
+    /// <summary>Bug: the responses to pings were queued without a limit.</summary>
     [Fact]
     public async Task Session_stops_reading_from_a_peer_that_reads_no_responses()
     {

@@ -26,7 +26,7 @@ using Xunit;
 namespace Praetor.Server.Tests.Acl;
 
 /// <summary>
-/// What callers with few rights or none can make a server do, and what they learn. The default policy is deny.
+/// What callers with few permissions or none can make a server do, and what they learn. The default policy is deny.
 /// </summary>
 public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
 {
@@ -278,7 +278,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
         }
     }
 
-    /// <summary>Bug: whether a transaction with a write was refused showed the lengths of hidden values.</summary>
+    /// <summary>Bug: whether a transaction with a write was rejected showed the lengths of hidden values.</summary>
     [Fact]
     public async Task Limits_of_a_transaction_do_not_depend_on_hidden_records()
     {
@@ -300,7 +300,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
             ServiceID = "db",
         };
         var set = Kv(KvOp.Set, "mine");
-        // The state ignores the second member of an operation, so it needs no right.
+        // The state ignores the second member of an operation, so it needs no permission.
         var withCheck = set with
         {
             Check = new TxnCheckOp { Verb = TxnVerb.Set, Check = check },
@@ -470,7 +470,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
         Assert.Same(method, AuthMethodHandlers.AsSeen(method, Authorizer.ManageAll));
     }
 
-    /// <summary>Bug: rights were checked against a state that did not have the registration yet.</summary>
+    /// <summary>Bug: permissions were checked against a state that did not have the registration yet.</summary>
     [Fact]
     public async Task Transaction_that_races_with_a_registration_cannot_change_an_instance_of_another_service()
     {
@@ -519,7 +519,7 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
     }
 
     /// <summary>
-    /// Bug: each proxy got the settings of 20,000 upstreams before rights were applied, and the sum had no limit.
+    /// Bug: each proxy got the settings of 20,000 upstreams before permissions were applied, and the sum had no limit.
     /// </summary>
     [Fact]
     public async Task Central_settings_are_merged_only_into_readable_proxies_and_within_a_limit()

@@ -27,7 +27,7 @@ public sealed class AutopilotDutyTests
             "all are healthy, and two vote",
             async () =>
             {
-                // Any server answers, since it asks the leader.
+                // Any server responds, since it asks the leader.
                 var requested = group.Servers[1].Link;
                 var result = await requested.CallAsync(OperatorMethods.ServerHealth, new DCSpecificRequest(), default);
                 return result.TryGet(out health, out _)

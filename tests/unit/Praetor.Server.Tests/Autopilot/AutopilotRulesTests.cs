@@ -142,7 +142,7 @@ public sealed class AutopilotRulesTests
     [Fact]
     public void Dead_server_is_not_removed_while_a_lagging_voter_could_not_commit_the_removal()
     {
-        // The second one answers, and has stored nothing for long: its disk is full.
+        // The second one responds, and has stored nothing for long: its disk is full.
         var input = Input(3, failed: [3], change: static it => it[Id(2)] = it[Id(2)] with { LastIndex = 1 }) with
         {
             Config = Config with { MaxTrailingLogs = 10 },

@@ -12,7 +12,7 @@ using static Praetor.Server.Tests.CA.TestCAs;
 
 namespace Praetor.Server.Tests.CA;
 
-/// <summary>What a server reads of a caller before it knows its rights.</summary>
+/// <summary>What a server reads of a caller before it knows its permissions.</summary>
 public sealed class SigningFuzzTests
 {
     private static readonly string Request = Issuer.NewRequest(

@@ -12,8 +12,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Catalog;
 
 /// <summary>
-/// Goal: a transaction writes to the catalog what a registration with the same content writes, and refuses what that
-/// refuses. Method: both, on a whole server.
+/// Goal: a transaction writes to the catalog what a registration with the same content writes, and rejects what that
+/// rejects. Method: both, on a whole server.
 /// </summary>
 public sealed class CatalogRulesTests
 {

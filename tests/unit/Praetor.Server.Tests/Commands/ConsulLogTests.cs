@@ -297,7 +297,7 @@ public sealed class ConsulLogTests
             }
         );
 
-    /// <summary>Applies the captured log up to an index; returns what was refused.</summary>
+    /// <summary>Applies the captured log up to an index; returns what was rejected.</summary>
     private List<string> Apply(ulong upTo)
     {
         var rejected = new List<string>();

@@ -31,7 +31,7 @@ public sealed class MeshRecordTests
             .Concat(store.View().ConfigEntries(null).Value)
             .ToList();
 
-        // The free edition of Consul refuses sameness groups, and 1.16 does not have the other kind.
+        // The free edition of Consul rejects sameness groups, and 1.16 does not have the other kind.
         Assert.Equal(
             [ConfigEntryKinds.SamenessGroup, ConfigEntryKinds.FileSystemCertificate],
             ConfigEntryKinds.All.Except(entries.Select(static entry => entry.Kind))

@@ -18,7 +18,7 @@ namespace Praetor.Server.Tests.Commands;
 /// Goal: no entry and no registration stops a server, and what is derived from them does not depend on how the state
 /// came about. Method: random writes over a few names, valid or not, go through the state machine, with subscribers and
 /// the controller. After each, a subscriber's instances must be those of a query. At the end a restored snapshot must
-/// have the same bytes and give the same answers.
+/// have the same bytes and give the same responses.
 /// </summary>
 public sealed class RandomMeshTests
 {

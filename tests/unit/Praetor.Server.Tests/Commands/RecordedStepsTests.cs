@@ -54,7 +54,7 @@ public sealed class RecordedStepsTests
     }
 
     /// <summary>
-    /// A leader of Praetor checks a change before it proposes it. It must refuse what Consul refuses in the log, with
+    /// A leader of Praetor checks a change before it proposes it. It must reject what Consul rejects in the log, with
     /// that text, and no more.
     /// </summary>
     [Fact]
@@ -91,7 +91,7 @@ public sealed class RecordedStepsTests
                     limits.Validate(request.Op, mutation)
                 ),
 
-                // The state alone refuses a missing name and a protocol of another type, before any costly check.
+                // The state alone rejects a missing name and a protocol of another type, before any costly check.
                 MessageType.ConfigEntry
                     when WireRecords.Decode<ConfigEntryRequest>(command[1..])
                         is { Op: ConfigEntryOp.Upsert, Entry: { Name: not "" } written }

@@ -177,7 +177,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         );
     }
 
-    /// <summary>Bug: refused changes stood in the log, and cost each restart their time again.</summary>
+    /// <summary>Bug: rejected changes stood in the log, and cost each restart their time again.</summary>
     [Fact]
     public async Task Changes_that_the_state_machine_would_reject_do_not_reach_the_Raft_log()
     {
@@ -228,7 +228,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         );
     }
 
-    /// <summary>Bug: 403 and 404 told a caller without rights which intentions exist.</summary>
+    /// <summary>Bug: 403 and 404 told a caller without permissions which intentions exist.</summary>
     [Fact]
     public async Task Read_by_names_does_not_tell_whether_a_hidden_intention_exists()
     {
@@ -252,7 +252,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     }
 
     /// <summary>
-    /// Bug: the right was checked for the first name, and the decoded entry, also on a server of Consul, had the
+    /// Bug: the permission was checked for the first name, and the decoded entry, also on a server of Consul, had the
     /// second.
     /// </summary>
     [Fact]

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Group;
 
-/// <summary>Goal: servers that expect each other found one group. Method: whole servers, connected in memory.</summary>
+/// <summary>
+/// Goal: servers that expect each other found one cluster. Method: whole servers, connected in memory.
+/// </summary>
 public sealed class GroupBootstrapTests
 {
     [Fact]
@@ -35,7 +37,7 @@ public sealed class GroupBootstrapTests
         );
     }
 
-    /// <summary>A walk-through found two groups here: each pair that saw the expected number founded one.</summary>
+    /// <summary>A walk-through found two clusters here: each pair that saw the expected number founded one.</summary>
     [Fact]
     public async Task Three_servers_that_expect_two_and_join_at_once_bootstrap_one_cluster()
     {

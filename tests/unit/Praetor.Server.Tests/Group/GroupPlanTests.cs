@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Group;
 
-/// <summary>Goal: the rules by which the Raft group follows gossip, one test a rule. "a" leads.</summary>
+/// <summary>Goal: the rules by which the Raft cluster follows gossip, one test a rule. "a" leads.</summary>
 public sealed class GroupPlanTests
 {
     private static readonly ServerConfiguration Group = new([Voter("a", 1), Voter("b", 2), Voter("c", 3)]);

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Group;
 
-/// <summary>Goal: the Raft group follows gossip. Method: whole servers, connected in memory.</summary>
+/// <summary>Goal: the Raft cluster follows gossip. Method: whole servers, connected in memory.</summary>
 public sealed class GroupReconcilerTests
 {
     [Fact]
@@ -48,7 +48,7 @@ public sealed class GroupReconcilerTests
                 )
         );
 
-        // When a third one is in the group, the second has been decided on.
+        // When a third one is in the cluster, the second has been decided on.
         await group.StartAsync(new GroupServerOptions("c", 8403));
         await group.UntilAsync("the third is added", () => first.Raft.Configuration.Servers.Count > 1);
         Assert.Equal(
@@ -59,7 +59,7 @@ public sealed class GroupReconcilerTests
 
     /// <summary>
     /// Bug: all servers were started at new addresses, and autopilot removed one before it was back. Its old addresses
-    /// looked like another group.
+    /// looked like another cluster.
     /// </summary>
     [Theory]
     [InlineData(false)]
@@ -75,7 +75,8 @@ public sealed class GroupReconcilerTests
     }
 
     /// <summary>
-    /// Bug: it was added without knowing whether it has a group of its own, whose data the leader's log would replace.
+    /// Bug: it was added without knowing whether it has a cluster of its own, whose data the leader's log would
+    /// replace.
     /// </summary>
     [Fact]
     public async Task A_server_that_does_not_respond_is_not_added_until_it_does()

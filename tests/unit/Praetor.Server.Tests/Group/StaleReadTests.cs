@@ -8,7 +8,7 @@ namespace Praetor.Server.Tests.Group;
 public sealed class StaleReadTests
 {
     /// <summary>
-    /// Bug: a server without a leader reported a last contact of zero, as if its answers were as new as the leader's.
+    /// Bug: a server without a leader reported a last contact of zero, as if its responses were as new as the leader's.
     /// </summary>
     [Fact]
     public async Task Server_that_lost_its_leader_says_how_old_its_responses_are()

@@ -9,8 +9,8 @@ using static Praetor.Server.Tests.Login.ValidatorWorld;
 namespace Praetor.Server.Tests.Login;
 
 /// <summary>
-/// The STS of these tests accepts everything, so each refusal is the validator's. That of the end-to-end tests verifies
-/// signatures.
+/// The STS of these tests accepts everything, so each rejection is the validator's. That of the end-to-end tests
+/// verifies signatures.
 /// </summary>
 public sealed class AwsIamValidatorTests
 {
@@ -128,7 +128,7 @@ public sealed class AwsIamValidatorTests
     public Task Failures_of_the_service_are_retried_as_configured(int retries, int status, string? rejection)
     {
         _world.Web.Answer = _ => _world.Web.Requests.Count == 1 ? new WebReply(status, []) : Xml(Caller);
-        // Runs up to the pause without waiting, because the simulated network answers at once.
+        // Runs up to the pause without waiting, because the simulated network responds at once.
         var login = EndsAsync(rejection, () => LoginAsync(Token(), $"'MaxRetries':{retries}"));
         _world.Clock.Advance(TimeSpan.FromSeconds(1));
         return login;

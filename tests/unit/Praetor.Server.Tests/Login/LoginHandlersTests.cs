@@ -163,7 +163,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
     {
         const string Url = "https://idp.test";
         var nonce = "";
-        // One answer serves as metadata, key set and token response.
+        // One response serves as metadata, key set and token response.
         _server.Web.Answer = _ =>
             Json(
                 new

@@ -61,7 +61,7 @@ internal sealed class ValidatorWorld
 
     public static WebReply Json(object body) => new(200, JsonSerializer.SerializeToUtf8Bytes(body));
 
-    /// <summary>Asserts that the task is refused for the reason, or succeeds if that is null.</summary>
+    /// <summary>Asserts that the task is rejected for the reason, or succeeds if that is null.</summary>
     public static async Task EndsAsync(string? reason, Func<Task> act)
     {
         if (reason is null)

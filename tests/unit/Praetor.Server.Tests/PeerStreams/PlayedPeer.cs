@@ -39,7 +39,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
     /// <summary>The addresses that the server has dialed.</summary>
     public List<string> Dialed { get; } = [];
 
-    /// <summary>How a dialed address answers at once; null to take the stream.</summary>
+    /// <summary>How a dialed address responds at once; null to take the stream.</summary>
     public Func<string, CallStatus?> Rejection { get; set; } = static _ => null;
 
     /// <summary>Opens streams for the peering that was made last.</summary>
@@ -148,7 +148,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
         await PassAsync();
     }
 
-    /// <summary>Sends a resource, and waits for the answer.</summary>
+    /// <summary>Sends a resource, and waits for the response.</summary>
     /// <returns>The text of a NACK; null for an ACK.</returns>
     public async Task<string?> OfferAsync(string id, PeerResource resource)
     {

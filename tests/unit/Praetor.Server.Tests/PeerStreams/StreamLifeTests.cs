@@ -32,7 +32,7 @@ public sealed class StreamLifeTests
             Assert.Equal([0], peer.Meters.Gauges("peering.healthy"));
         });
 
-    /// <summary>Bug: a refused service kept its old health, and the peering looked healthy.</summary>
+    /// <summary>Bug: a rejected service kept its old health, and the peering looked healthy.</summary>
     [Fact]
     public void Rejected_service_is_shown_until_it_is_accepted_or_no_longer_exported() =>
         PlayedPeer.Run(static async peer =>

@@ -81,7 +81,7 @@ public sealed class UntrustedPeerTests
             Assert.Empty(await peer.InstancesAsync("web"));
         });
 
-    /// <summary>Bug: such a list made each answer about the peering 47 MB long.</summary>
+    /// <summary>Bug: such a list made each response about the peering 47 MB long.</summary>
     [Fact]
     public void List_of_long_escaped_names_is_rejected() =>
         PlayedPeer.Run(static async peer =>

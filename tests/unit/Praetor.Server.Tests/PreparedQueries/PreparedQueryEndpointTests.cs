@@ -45,8 +45,8 @@ public sealed class PreparedQueryEndpointTests
     }
 
     /// <summary>
-    /// Goal: other datacenters are asked in order until one has instances, and the answer says how many were. Method:
-    /// dc2 fails or has nothing, dc3 answers.
+    /// Goal: other datacenters are asked in order until one has instances, and the response says how many were. Method:
+    /// dc2 fails or has nothing, dc3 responds.
     /// </summary>
     [Theory]
     [InlineData("web", false, "dc1", 0, "")]

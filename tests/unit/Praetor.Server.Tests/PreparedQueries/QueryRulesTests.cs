@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Praetor.Server.Tests.PreparedQueries;
 
-/// <summary>Definitions that Consul refuses, in its words.</summary>
+/// <summary>Definitions that Consul rejects, in its words.</summary>
 public sealed class QueryRulesTests
 {
     private static readonly PreparedQuery Good = new()

@@ -10,8 +10,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Queries;
 
 /// <summary>
-/// What the recorded answers of Consul do not show of filters on the catalog: lists that change their form, and waiting
-/// queries.
+/// What the recorded responses of Consul do not show of filters on the catalog: lists that change their form, and
+/// waiting queries.
 /// </summary>
 public sealed class FilterTests
 {

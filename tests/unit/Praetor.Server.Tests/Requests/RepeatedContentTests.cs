@@ -19,7 +19,7 @@ public sealed class RepeatedContentTests
     };
     private static readonly RegisterRequest OnNode = new() { Node = "n", Address = "10.0.0.1" };
 
-    /// <summary>Bug: 128 gets of one key or service were answered with 60 MB.</summary>
+    /// <summary>Bug: 128 gets of one key or service returned 60 MB.</summary>
     [Theory]
     [InlineData("keys")]
     [InlineData("records")]
@@ -40,7 +40,7 @@ public sealed class RepeatedContentTests
     }
 
     /// <summary>
-    /// Bug: each set of a check was answered with the tags of its service, and so was each get after one set.
+    /// Bug: each set of a check was returned with the tags of its service, and so was each get after one set.
     /// </summary>
     [Theory]
     [InlineData(TxnVerb.Set)]

@@ -35,7 +35,7 @@ public sealed class RequestPathTests
     [Fact]
     public async Task Request_that_arrives_before_the_first_election_waits_for_the_leader()
     {
-        // The server has just started and does not lead yet: the write is held, not refused.
+        // The server has just started and does not lead yet: the write is held, not rejected.
         await using var server = await RunningServer.StartAsync();
         var request = new KvsRequest
         {

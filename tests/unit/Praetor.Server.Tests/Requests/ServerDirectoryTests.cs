@@ -53,7 +53,7 @@ public sealed class ServerDirectoryTests
         });
 
     /// <summary>
-    /// Consul 1.16 closes the connection on a pre-vote, so a candidate that waited for its answer would never be
+    /// Consul 1.16 closes the connection on a pre-vote, so a candidate that waited for its response would never be
     /// elected.
     /// </summary>
     [Theory]

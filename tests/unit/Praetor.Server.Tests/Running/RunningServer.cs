@@ -27,7 +27,7 @@ using Praetor.TestKit.Simulation;
 namespace Praetor.Server.Tests.Running;
 
 /// <summary>
-/// A whole server, a group of one with its disk in memory, whose methods are called as the agent beside it does. It
+/// A whole server, a cluster of one with its disk in memory, whose methods are called as the agent beside it does. It
 /// runs in real time, unless it is started in a simulated world.
 /// </summary>
 internal sealed class RunningServer : IAsyncDisposable
@@ -199,7 +199,7 @@ internal sealed class RunningServer : IAsyncDisposable
     /// <param name="lan">The pool of its datacenter.</param>
     /// <param name="wan">The pool between datacenters.</param>
     /// <param name="disk">What an earlier server left; null for an empty disk.</param>
-    /// <param name="remote">Answers what it asks other servers; null: none can be reached.</param>
+    /// <param name="remote">Responds to its requests to other servers; null: none can be reached.</param>
     /// <param name="settings">Null for <see cref="Settings"/>.</param>
     public static async Task<RunningServer> StartAsync(
         GossipPool lan,
@@ -234,7 +234,7 @@ internal sealed class RunningServer : IAsyncDisposable
 
     public TokenResolver Tokens => _server.Tokens;
 
-    /// <summary>Answers those who follow a service.</summary>
+    /// <summary>Responds to those who follow a service.</summary>
     public ISubscriptions Subscriptions => _server.Subscriptions;
 
     public IPeerAcceptor PeerAcceptor => _server.PeerAcceptor;

@@ -18,7 +18,7 @@ namespace Praetor.Server.Tests.Running;
 /// </summary>
 internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServers, ISnapshotDialer
 {
-    // Members that the test no longer answers for would be suspected and fail after some seconds.
+    // Members that the test no longer responds for would be suspected and fail after some seconds.
     private static readonly TimeSpan GossipInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly CancellationTokenSource _stop = new();
@@ -39,10 +39,12 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
 
     public ServerGroup() => _gossip = GossipAsync();
 
-    /// <summary>Whether the servers of other groups have access control on.</summary>
+    /// <summary>Whether the servers of other clusters have access control on.</summary>
     public bool IsGuardedElsewhere { get; init; }
 
-    /// <summary>The server that takes requests and answers none, as a process that was stopped by SIGSTOP.</summary>
+    /// <summary>
+    /// The server that takes requests and responds to none, as a process that was stopped by SIGSTOP.
+    /// </summary>
     public string HungAddress { get; set; } = "";
 
     /// <summary>How many calls and snapshot connections have reached that server.</summary>
@@ -84,12 +86,14 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     }
 
     /// <summary>
-    /// Has all servers learn of one that does not run here, and that answers which servers its group has.
+    /// Has all servers learn of one that does not run here, and that reports which servers its cluster has.
     /// </summary>
     public void AddElsewhere(GroupServerOptions options, params IReadOnlyList<string> peers) =>
         AddElsewhere(options, ids: [], peers);
 
-    /// <summary>The same, with the IDs of the group's servers. Null means that the server does not reveal them.</summary>
+    /// <summary>
+    /// The same, with the IDs of the cluster's servers. Null means that the server does not reveal them.
+    /// </summary>
     public void AddElsewhere(GroupServerOptions options, IReadOnlyList<ServerId>? ids, IReadOnlyList<string> peers)
     {
         lock (_gate)
@@ -104,7 +108,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
         }
     }
 
-    /// <summary>Has all servers learn of one that gossips and does not answer.</summary>
+    /// <summary>Has all servers learn of one that gossips and does not respond.</summary>
     public void AddSilent(GroupServerOptions options)
     {
         lock (_gate)

@@ -7,8 +7,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Sessions;
 
 /// <summary>
-/// Goal: sessions that expire together are destroyed together, and renewals meanwhile get true answers. Method: a whole
-/// server in simulated time, with a slow disk and more sessions than one round destroys.
+/// Goal: sessions that expire together are destroyed together, and renewals meanwhile get true responses. Method: a
+/// whole server in simulated time, with a slow disk and more sessions than one round destroys.
 /// </summary>
 public sealed class MassExpiryTests
 {

@@ -35,7 +35,7 @@ public sealed class StateHashTests
     }
 
     /// <summary>
-    /// Compares the servers until all answer: one that has just joined may get a snapshot behind the checkpoint.
+    /// Compares the servers until all respond: one that has just joined may get a snapshot behind the checkpoint.
     /// </summary>
     private static async Task<StateComparison> CompareAsync(ServerGroup group, GroupServer requested)
     {

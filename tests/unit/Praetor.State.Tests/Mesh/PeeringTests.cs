@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Praetor.State.Tests.Mesh;
 
-/// <summary>The writes of peerings that Consul's servers refuse or ignore when they apply them.</summary>
+/// <summary>The writes of peerings that Consul's servers reject or ignore when they apply them.</summary>
 public sealed class PeeringTests
 {
     private static readonly Peering Accepting = new() { Id = "1", Name = "far" };

@@ -6,7 +6,7 @@ internal sealed class NaiveCommands(NaiveState state, ulong index)
     /// <summary>The locks that ended, as texts.</summary>
     public List<string> LockDelays { get; } = [];
 
-    /// <summary>Whether it was done, and the refusal, if any.</summary>
+    /// <summary>Whether it was done, and the rejection, if any.</summary>
     public (bool IsDone, string? Rejection) Apply(Command command) =>
         command switch
         {

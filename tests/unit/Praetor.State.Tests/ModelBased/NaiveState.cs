@@ -51,7 +51,7 @@ internal sealed class NaiveState
     /// <summary>Moves the index of everything that is not what it was.</summary>
     public void MoveIndexes(NaiveState before, ulong index)
     {
-        // Consul answers queries for nodes with their services, so the index of nodes moves with both.
+        // Consul responds to queries for nodes with their services, so the index of nodes moves with both.
         Move("nodes", !before.Nodes.SequenceEqual(Nodes) || !before.Services.SequenceEqual(Services), index);
         Move("services", !before.Services.SequenceEqual(Services), index);
         Move("checks", !before.Checks.SequenceEqual(Checks), index);

@@ -9,7 +9,7 @@ using Praetor.State.Watches;
 namespace Praetor.State.Tests.ModelBased;
 
 /// <summary>
-/// One question, asked of the store and of the naive state; answers are texts that include all indexes.
+/// One query, asked of the store and of the naive state; responses are texts that include all indexes.
 /// </summary>
 /// <param name="Name">For the failure's message.</param>
 /// <param name="Store">Asks the store.</param>
@@ -21,7 +21,7 @@ internal sealed record Query(
 )
 {
     /// <summary>
-    /// What else the query answers with that moves only for its own sake, and therefore wakes. The indexes of whole
+    /// What else the query returns that moves only for its own sake, and therefore wakes. The indexes of whole
     /// tables move for others, and that of a listing falls when tombstones are reaped: they wake no query.
     /// </summary>
     public Func<NaiveState, string> Own { get; init; } = _ => "";

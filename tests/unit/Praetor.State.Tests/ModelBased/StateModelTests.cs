@@ -12,8 +12,8 @@ namespace Praetor.State.Tests.ModelBased;
 
 /// <summary>
 /// Goal: the store does what the naive state does. Method: random logs are applied to both. After each entry the
-/// outcome, every answer and every index are compared, and for every query someone waits: it must have woken exactly if
-/// its answer is another one, or if the index that is its own moved.
+/// outcome, every response and every index are compared, and for every query someone waits: it must have woken exactly
+/// if its response is another one, or if the index that is its own moved.
 /// </summary>
 public sealed class StateModelTests
 {
@@ -21,7 +21,7 @@ public sealed class StateModelTests
     public void Store_returns_results_and_wakes_queries_like_a_naive_model() =>
         Command.Logs.Sample(log => Run(log), iter: 150, print: log => string.Join("\n", log.AsEnumerable()));
 
-    /// <summary>Each third entry is discarded after it has written, beside those that are refused.</summary>
+    /// <summary>Each third entry is discarded after it has written, beside those that are rejected.</summary>
     [Fact]
     public void Entries_give_the_same_state_whether_published_together_or_one_by_one() =>
         Command.Logs.Sample(

@@ -19,7 +19,7 @@ type Pair struct {
 
 func (p Pair) Join(separator string) string { return p.Name + separator + strconv.Itoa(p.Port) }
 
-// No integer in it is an index of its lists or strings: Go 1.19 refused such an argument of slice.
+// No integer in it is an index of its lists or strings: Go 1.19 rejected such an argument of slice.
 var data = map[string]interface{}{
 	"I": 42, "L": int64(-7), "U": uint64(1 << 63), "F": 2.5, "B": true, "S": "añb <&'\">", "E": "", "X": "a\xff\n",
 	"Names": []string{"x", "y z"}, "Any": []interface{}{1, "two", nil, 4.5}, "None": []string{},

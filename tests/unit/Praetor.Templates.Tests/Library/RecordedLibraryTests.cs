@@ -7,8 +7,8 @@ namespace Praetor.Templates.Tests.Library;
 
 /// <summary>
 /// Goal: the functions give what the originals gave. Method: replays the recordings of consul-template 0.41 that call
-/// only pure functions, and <c>go-libraries.jsonl</c>, which has the answers of Sprig 3.2.3, yaml.v2, BurntSushi's TOML
-/// 1.2 and go-spew, as Debian 12 builds them.
+/// only pure functions, and <c>go-libraries.jsonl</c>, which has the responses of Sprig 3.2.3, yaml.v2, BurntSushi's
+/// TOML 1.2 and go-spew, as Debian 12 builds them.
 /// </summary>
 public sealed partial class RecordedLibraryTests
 {

@@ -57,7 +57,7 @@ public sealed class LinearizabilityCheckerTests
         Rejects(new Put("a").At(1, 2), new CompareAndSet("a", "b", false).At(3, 4));
 
     /// <summary>
-    /// Bug: any of the unanswered writes explains each refusal, and the search tried all their combinations, for hours.
+    /// Bug: any of the pending writes explains each rejection, and the search tried all their combinations, for hours.
     /// </summary>
     [Fact]
     public void A_stale_read_is_found_after_many_writes_without_a_response() =>

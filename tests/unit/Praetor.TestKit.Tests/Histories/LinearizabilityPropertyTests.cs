@@ -112,7 +112,7 @@ public sealed class LinearizabilityPropertyTests
     }
 
     /// <summary>
-    /// Clients of a register each of whose operations takes effect at one instant between its call and its answer.
+    /// Clients of a register each of whose operations takes effect at one instant between its call and its response.
     /// </summary>
     private static List<Operation> LongHistory(Random random, int clients, int operations)
     {
@@ -143,7 +143,7 @@ public sealed class LinearizabilityPropertyTests
             }
         }
 
-        // Those that are in progress at the end took effect and have no answer.
+        // Those that are in progress at the end took effect and have no response.
         history.AddRange(
             begun.Where(static it => it.Done is not null and not Read).Select(it => it.Done!.At(it.Called))
         );

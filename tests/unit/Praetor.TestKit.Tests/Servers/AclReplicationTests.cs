@@ -97,7 +97,7 @@ public sealed class AclReplicationTests
                     async () => (await secondary.TryAsync(AclMethods.PolicyList, new())).Error is null
                 );
 
-                // The management token must keep its rights between the batches, also for client agents.
+                // The management token must keep its permissions between the batches, also for client agents.
                 secondary.ReplicateWith(AclDatacenter.Management);
                 while (
                     (await secondary.CallAsync(AclMethods.PolicyList, new() { AllowStale = true })).Policies

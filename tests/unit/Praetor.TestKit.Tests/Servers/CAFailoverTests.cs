@@ -77,7 +77,7 @@ public sealed class CAFailoverTests
             await Mesh.AgreedRootAsync();
             Assert.True(await Mesh.TryConfigureAsync("dc1", Vault("root", "dc1")));
             Assert.True(await Mesh.TryConfigureAsync("dc2", Vault("root", "dc2")));
-            // The last step loses the answer to the request that makes the new intermediate sign.
+            // The last step loses the response to the request that makes the new intermediate sign.
             for (var (step, isDone) = (Effort.IsFull ? 0 : int.MaxValue, false); !isDone; step++)
             {
                 var (before, leader, left) = (await Mesh.AgreedRootAsync(), _world.LeaderOf("dc1")!, step); // It has just signed.

@@ -12,8 +12,8 @@ using Xunit;
 namespace Praetor.TestKit.Tests.Servers;
 
 /// <summary>
-/// Goal: a follower answers consistent reads from its own state, never with an old value, and forwards them where it
-/// cannot. Method: three simulated servers; the test notes which methods the servers call on each other.
+/// Goal: a follower responds to consistent reads from its own state, never with an old value, and forwards them where
+/// it cannot. Method: three simulated servers; the test notes which methods the servers call on each other.
 /// </summary>
 public sealed class FollowerReadTests
 {
@@ -26,7 +26,7 @@ public sealed class FollowerReadTests
     private readonly List<string> _calls = [];
     private readonly TaskCompletionSource _firstCall = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    // What the leader answers instead of its read index; null for the real one.
+    // What the leader returns instead of its read index; null for the real one.
     private object? _readIndex;
 
     private IServerLink Leader => _world.Running.Single(static it => it.Server.Raft.IsLeader).Server.Link;
@@ -184,7 +184,7 @@ public sealed class FollowerReadTests
         });
 
     /// <summary>
-    /// Bug: the follower had not cached the token, and with the rights of the down policy it answered that no key
+    /// Bug: the follower had not cached the token, and with the permissions of the down policy it replied that no key
     /// exists.
     /// </summary>
     [Fact]

@@ -12,7 +12,7 @@ public sealed class LeaderTests
 
     /// <summary>
     /// The leader is parted from its followers and has not noticed yet. It cannot know whether they have elected
-    /// another leader, so it must not answer from its own state. The runs by seed do not show this: there, the lease
+    /// another leader, so it must not respond from its own state. The runs by seed do not show this: there, the lease
     /// ends before another leader has written.
     /// </summary>
     [Fact]

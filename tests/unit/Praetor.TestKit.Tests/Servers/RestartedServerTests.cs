@@ -8,7 +8,7 @@ namespace Praetor.TestKit.Tests.Servers;
 
 public sealed class RestartedServerTests
 {
-    /// <summary>Bug: it answered from its snapshot, so DNS denied services that were registered after that.</summary>
+    /// <summary>Bug: it responded from its snapshot, so DNS denied services that were registered after that.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -38,7 +38,7 @@ public sealed class RestartedServerTests
 
                 await servers.World.Slots.First(slot => slot.Running is null).StartAsync();
                 await servers.World.UntilAsync(
-                    "the server answers",
+                    "the server responds",
                     async () =>
                     {
                         var result = await alone.Link.CallAsync(KvMethods.Get, read, default);

@@ -14,7 +14,7 @@ namespace Praetor.Xds.Tests.Authorization;
 
 /// <summary>
 /// The rules, evaluated as Envoy does, against a naive reading of intentions. A caller that takes an unusual way may
-/// lose rights, and gains none.
+/// lose permissions, and gains none.
 /// </summary>
 public sealed class RbacRulesTests
 {

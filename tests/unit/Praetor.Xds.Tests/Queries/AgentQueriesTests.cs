@@ -39,8 +39,8 @@ public sealed class AgentQueriesTests
         );
 
     /// <summary>
-    /// The token has other rights than its scope: those of the recovery token, or without access control all in this
-    /// datacenter.
+    /// The token has other permissions than its scope: those of the recovery token, or without access control all in
+    /// this datacenter.
     /// </summary>
     private static async Task<RpcResult<QueryResult>> FetchAsync(NodeKey query, bool isShared, bool hasAcls)
     {

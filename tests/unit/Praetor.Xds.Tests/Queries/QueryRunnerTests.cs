@@ -70,7 +70,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     }
 
     /// <summary>
-    /// Bug: it waited beyond the index of an answer that the former token's subscription had filtered.
+    /// Bug: it waited beyond the index of a response that the former token's subscription had filtered.
     /// </summary>
     [Fact]
     public async Task Shared_query_restarts_at_index_zero_when_it_switches_tokens()
@@ -97,7 +97,9 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         Assert.Equal([(Valid, 7), ("other", 0), ("other", 7), (Valid, 0)], requested);
     }
 
-    /// <summary>Bug: a new proxy had the last answers of a kept one, whose token was deleted, for up to 15 s.</summary>
+    /// <summary>
+    /// Bug: a new proxy had the last responses of a kept one, whose token was deleted, for up to 15 s.
+    /// </summary>
     [Fact]
     public async Task Denied_query_is_retried_when_a_new_token_may_run_it()
     {

@@ -10,7 +10,7 @@ namespace Praetor.Xds.Tests.Resources;
 
 /// <summary>
 /// Goal: no registration or entry makes the renderer throw, or render other bytes the second time. Method: texts in
-/// which each <c>&lt;a|b&gt;</c> is a random choice, among them many that validation would refuse, through the compiler
+/// which each <c>&lt;a|b&gt;</c> is a random choice, among them many that validation would reject, through the compiler
 /// of chains.
 /// </summary>
 public sealed class RandomSidecarTests

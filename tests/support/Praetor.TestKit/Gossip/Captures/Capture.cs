@@ -41,7 +41,7 @@ internal static class Capture
             {
                 if (row.TryGetProperty(side, out var stream))
                 {
-                    // The program that took the layers off could not open answers under a label.
+                    // The program that took the layers off could not open responses under a label.
                     yield return new CapturedFrame(
                         id,
                         kind,

@@ -175,7 +175,7 @@ internal sealed class GossipHost : IGossipOutside
 
     private async Task ExchangeAsync(GossipAddress to, byte[] request, TimeSpan timeout, Action<byte[]> responded)
     {
-        // A missing answer is told by the timeout that the simulated network keeps anyway.
+        // A missing response is told by the timeout that the simulated network keeps anyway.
         if (await GossipSockets.ExchangeAsync(to, request, timeout, _stopping) is { } response)
         {
             _inbox.Enqueue(() => responded(response));

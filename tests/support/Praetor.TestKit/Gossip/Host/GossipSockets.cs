@@ -9,7 +9,7 @@ namespace Praetor.TestKit.Gossip.Host;
 /// </summary>
 internal sealed class GossipSockets : IDisposable
 {
-    /// <summary>Members fill packets up to 1,400 bytes; a larger one is cut off, and refused as such.</summary>
+    /// <summary>Members fill packets up to 1,400 bytes; a larger one is cut off, and rejected as such.</summary>
     private const int PacketBytesMax = 4096;
 
     private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(10);
@@ -62,7 +62,7 @@ internal sealed class GossipSockets : IDisposable
         }
     }
 
-    /// <summary>Answers streams, one after another, until it is over.</summary>
+    /// <summary>Responds to streams, one after another, until it is over.</summary>
     public async Task ServeAsync(Func<byte[], Task<byte[]?>> serve, CancellationToken stopping)
     {
         while (!stopping.IsCancellationRequested)
@@ -88,7 +88,7 @@ internal sealed class GossipSockets : IDisposable
         }
     }
 
-    /// <summary>Says something to another over a stream of its own; null if no answer comes.</summary>
+    /// <summary>Says something to another over a stream of its own; null if no response comes.</summary>
     public static async Task<byte[]?> ExchangeAsync(
         GossipAddress to,
         byte[] request,
