@@ -17,7 +17,7 @@ import time
 from side_by_side import Agent, Bench, seconds_until
 
 SERVICES, INSTANCES, RATE = 20, 10, 100
-QUESTIONS = [
+QUERIES = [
     struct.pack(">6H", n, 0, 1, 0, 0, 0) + b"\x03s%02d\x07service\x06consul\0\0\1\0\1" % n for n in range(SERVICES)
 ]
 
@@ -29,23 +29,23 @@ def cpu_seconds(agents):
 def ask(clients, seconds):
     """Asks at the fixed rate, or as near to it as the host allows. Returns how many responses had records."""
     sockets = [socket.socket(type=socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) for _ in clients]
-    began, step, answered = time.time(), 0, 0
+    began, step, responses = time.time(), 0, 0
     while time.time() < began + seconds:
         for at, (s, a) in enumerate(zip(sockets, clients)):
-            s.sendto(QUESTIONS[(step + at) % SERVICES], ("127.0.0.1", a.dns))
+            s.sendto(QUERIES[(step + at) % SERVICES], ("127.0.0.1", a.dns))
             try:
                 while True:
-                    answered += s.recv(512)[7] > 0
+                    responses += s.recv(512)[7] > 0
             except BlockingIOError:
                 pass
         step += 1
         time.sleep(max(0, began + step / RATE - time.time()))
     for s in sockets:
         s.close()
-    return answered
+    return responses
 
 
-class Estate(Bench):
+class AgentsBench(Bench):
     def __init__(self, name, binary, seconds, sizes):
         super().__init__(binary, seconds)
         self.name, self.sizes = name, sizes
@@ -86,14 +86,14 @@ class Estate(Bench):
         for count in range(10, len(clients) + 20, 10):
             ask(clients[:count], 5)
         before = cpu_seconds(servers)
-        answered = ask(clients, self.seconds)
+        responses = ask(clients, self.seconds)
         used, memory = cpu_seconds(servers) - before, sum(a.read_memory_mib() for a in servers)
         time.sleep(13)  # the subscriptions end
         before = cpu_seconds(servers)
         time.sleep(5)
         print(
             f"{self.name:10} {len(clients):4} agents  idle {(cpu_seconds(servers) - before) / 5:6.1%}  asked {used / self.seconds:6.1%}  {memory:4.0f} MiB  "
-            f"{answered / self.seconds:.0f} of {len(clients) * RATE} responses/s  {used / max(answered, 1) * 1e6:.1f} µs each",
+            f"{responses / self.seconds:.0f} of {len(clients) * RATE} responses/s  {used / max(responses, 1) * 1e6:.1f} µs each",
             flush=True,
         )
 
@@ -105,7 +105,7 @@ def main():
     p.add_argument("--seconds", type=int, default=10)
     a = p.parse_args()
     for binary in a.binaries:
-        Estate(*binary.split("=", 1), a.seconds, sorted(map(int, a.agents.split(",")))).run("grow")
+        AgentsBench(*binary.split("=", 1), a.seconds, sorted(map(int, a.agents.split(",")))).run("grow")
 
 
 if __name__ == "__main__":

@@ -44,13 +44,13 @@ class Targets(threading.Thread):
     async def serve(self):
         for kind in ("http", "tcp"):
             server = await asyncio.start_server(
-                lambda r, w, kind=kind: self.answer(kind, r, w), self.host, 0, backlog=4096
+                lambda r, w, kind=kind: self.respond(kind, r, w), self.host, 0, backlog=4096
             )
             self.ports[kind] = server.sockets[0].getsockname()[1]
         self.ready.set()
         await asyncio.Event().wait()
 
-    async def answer(self, kind, reader, writer):
+    async def respond(self, kind, reader, writer):
         self.seen[kind][int(time.monotonic())] += 1
         try:
             if kind == "http":
@@ -123,11 +123,11 @@ def main():
     args_of.add_argument("--net", type=int, default=64)
     args = args_of.parse_args()
     server, client = "127.%d.0.1" % args.net, "127.%d.0.2" % args.net
-    binary, folder = os.path.abspath(args.binary), tempfile.mkdtemp(prefix="praetor-checks-")
+    binary, directory = os.path.abspath(args.binary), tempfile.mkdtemp(prefix="praetor-checks-")
     targets = Targets("127.%d.0.3" % args.net)
     targets.start()
     targets.ready.wait()
-    with open(os.path.join(folder, "checks.json"), "w") as file:
+    with open(os.path.join(directory, "checks.json"), "w") as file:
         json.dump(definitions(args.checks, targets), file)
     agents = []
     try:
@@ -136,8 +136,8 @@ def main():
             ("s1", server, ["-server", "-bootstrap"]),
             ("c1", client, ["-retry-join", server, "-config-file", file.name]),
         ):
-            flags = ["-node", name, "-bind", host, "-client", host, "-data-dir", os.path.join(folder, name), *more]
-            agent = AgentProcess(name, flags, address=host, binary=binary, log=os.path.join(folder, name + ".log"))
+            flags = ["-node", name, "-bind", host, "-client", host, "-data-dir", os.path.join(directory, name), *more]
+            agent = AgentProcess(name, flags, address=host, binary=binary, log=os.path.join(directory, name + ".log"))
             agents.append(agent.start(wait=False))
         wait_until(
             lambda: len(agents[0].try_get("/v1/health/node/c1") or []) > args.checks,  # With serfHealth.
@@ -196,7 +196,7 @@ def main():
     finally:
         for agent in agents:
             agent.kill()
-        shutil.rmtree(folder)
+        shutil.rmtree(directory)
 
 
 if __name__ == "__main__":

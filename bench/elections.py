@@ -16,7 +16,7 @@ import time
 from run import call, share_since, three_servers, ticks
 
 
-def term_of(servers):
+def read_term(servers):
     return max(
         int(json.loads(call(server.port, "GET", "/v1/agent/self", timeout=60)[1])["Stats"]["raft"]["term"])
         for server in servers
@@ -35,12 +35,12 @@ def main():
             subprocess.Popen(["timeout", str(seconds), "sh", "-c", "while :; do :; done"]) for _ in range(args.burners)
         ]
         try:
-            first, before, end, failed = term_of(servers), ticks(), time.monotonic() + seconds, 0
+            first, before, end, failed = read_term(servers), ticks(), time.monotonic() + seconds, 0
             while time.monotonic() < end:
                 failed += call(servers[1].port, "PUT", "/v1/kv/load", "1", timeout=60)[1] != b"true"
                 time.sleep(1)
             idle = share_since(before, "idle", "iowait")
-            elections = term_of(servers) - first
+            elections = read_term(servers) - first
         finally:
             for burner in burners:
                 burner.terminate()

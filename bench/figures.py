@@ -66,14 +66,14 @@ def write(figures, conditions):
         parts.append(f"![Requests a second of Praetor beside its floors; the next table has the figures]({PLOT})")
     if comparisons:
         parts.append(
-            table(("what", "Praetor", "latency", "compared with", "share", "others", "steal"), map(row_of, comparisons))
+            table(("what", "Praetor", "latency", "compared with", "share", "others", "steal"), map(build_row, comparisons))
         )
     if singles:
         parts.append(table(("case", "figure", "what"), ((f"`{it.name}`", it.value, it.meaning) for it in singles)))
     PAGE.write_text("\n\n".join([before + BEGIN, *parts, END + rest.split(END)[1]]))
 
 
-def row_of(comparison):
+def build_row(comparison):
     ours, second = list(comparison.rates.values())[:2]
     beside = [f"{SIDES.get(side, (side,))[0]} {rate:,.0f}/s" for side, rate in comparison.rates.items() if side]
     return (

@@ -25,7 +25,7 @@ def sync(path, call):
     os.close(descriptor)
 
 
-def commit(folder, paths):
+def commit(directory, paths):
     for path in paths:
         with open(path + ".tmp", "wb", buffering=0) as file:
             file.write(bytes(FILE_BYTES))
@@ -34,13 +34,13 @@ def commit(folder, paths):
         sync(path + ".tmp", os.fdatasync)
     for path in paths:
         os.rename(path + ".tmp", path)
-    sync(folder, os.fsync)
+    sync(directory, os.fsync)
 
 
-def rate(folder, batch):
+def rate(directory, batch):
     began = time.monotonic()
     for first in range(0, FILES, batch):
-        commit(folder, [f"{folder}/{n:064}" for n in range(first, first + batch)])
+        commit(directory, [f"{directory}/{n:064}" for n in range(first, first + batch)])
     return FILES / (time.monotonic() - began)
 
 

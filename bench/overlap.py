@@ -21,7 +21,7 @@ from run import ENTRY_BYTES
 ROUNDS, SECONDS = 5, 1
 
 
-def mean_wait(folder, syncers):
+def mean_wait(directory, syncers):
     arrivals, waits, appending = queue.SimpleQueue(), [], threading.Lock()
 
     def sync(log):
@@ -34,7 +34,7 @@ def mean_wait(folder, syncers):
             if None in batch:
                 return arrivals.put(None)
 
-    with tempfile.TemporaryFile(dir=folder) as log:
+    with tempfile.TemporaryFile(dir=directory) as log:
         threads = [threading.Thread(target=sync, args=[log.fileno()]) for _ in range(syncers)]
         for thread in threads:
             thread.start()
@@ -48,15 +48,15 @@ def mean_wait(folder, syncers):
     return 1000 * statistics.mean(waits)
 
 
-def keep_busy(folder):
-    with tempfile.TemporaryFile(dir=folder) as other:
+def keep_busy(directory):
+    with tempfile.TemporaryFile(dir=directory) as other:
         while True:
             os.pwrite(other.fileno(), bytes(8 << 20), 0)
             os.fdatasync(other.fileno())
 
 
-def compare(title, folder):
-    one, two = zip(*[(mean_wait(folder, 1), mean_wait(folder, 2)) for _ in range(ROUNDS)])
+def compare(title, directory):
+    one, two = zip(*[(mean_wait(directory, 1), mean_wait(directory, 2)) for _ in range(ROUNDS)])
     print(
         "%s: %.2f ms with one sync at a time, %.2f ms with two"
         % (title, statistics.median(one), statistics.median(two))

@@ -39,7 +39,7 @@ def cluster(binary, datacenter):
     return server.start()
 
 
-def check_of(service, instance, args, status):
+def build_check(service, instance, args, status):
     name = "s%04d-%d" % (service, instance)
     return {
         "Node": "n%d" % ((service * args.instances + instance) % NODES),
@@ -57,7 +57,7 @@ def fill(server, args):
     ]
     for service in range(args.services):
         for instance in range(args.instances):
-            check = check_of(service, instance, args, "passing")
+            check = build_check(service, instance, args, "passing")
             record = {
                 "ID": check["ServiceID"],
                 "Service": "s%04d" % service,
@@ -100,7 +100,7 @@ def first_import(exporter, importer, args):
 
 def change(exporter, importer, args, number, pool):
     service, instance = number % args.services, number // args.services % args.instances
-    check, path = check_of(service, instance, args, "critical"), "/v1/health/service/s%04d?peer=a" % service
+    check, path = build_check(service, instance, args, "critical"), "/v1/health/service/s%04d?peer=a" % service
     index = max(it["Checks"][0]["ModifyIndex"] for it in ask(importer, "GET", path))
 
     def seen():

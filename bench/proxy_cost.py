@@ -67,7 +67,7 @@ def dial(address):
     return s
 
 
-def answer(s):
+def respond(s):
     d = b""
     while not d.endswith(b"END"):
         part = s.recv(65536)
@@ -78,7 +78,7 @@ def answer(s):
 
 def once(s):
     s.sendall(REQ)
-    answer(s)
+    respond(s)
     return s
 
 
@@ -106,18 +106,18 @@ def full(address, ps):
     socks, sel, n = [once(dial(address)) for _ in range(32)], selectors.DefaultSelector(), 0
     for _ in range(20):  # fills the pools, so that no handshake is counted
         [s.sendall(REQ) for s in socks]
-        [answer(s) for s in socks]
+        [respond(s) for s in socks]
     c, end = cpu(ps), time.perf_counter() + FULL
     for s in socks:
         sel.register(s, selectors.EVENT_READ)
         s.sendall(REQ)
     while time.perf_counter() < end:
         for key, _ in sel.select(1):
-            answer(key.fileobj)
+            respond(key.fileobj)
             n += 1
             key.fileobj.sendall(REQ)
     for s in socks:
-        answer(s)
+        respond(s)
         s.close()
     return {"full": (cpu(ps) - c) / (n + 32) * 1e6}
 
@@ -141,7 +141,7 @@ def profile(address, ps):
             if line.startswith("voluntary")
         )
 
-    data, before = os.path.join(folder, "perf.data"), sleeps()
+    data, before = os.path.join(directory, "perf.data"), sleeps()
     perf = subprocess.Popen(
         ["perf", "record", "-q", "-e", "cpu-clock", "-F", "2000", "-o", data, "-p", ",".join(str(p.pid) for p in ps)]
     )
@@ -161,7 +161,7 @@ def profile(address, ps):
     )
 
 
-with enter_sandbox() as folder, contextlib.chdir(folder), Mesh(CONSUL, wait_seconds=60) as mesh:
+with enter_sandbox() as directory, contextlib.chdir(directory), Mesh(CONSUL, wait_seconds=60) as mesh:
 
     def haproxy(name, mode, text):
         return mesh.start_process(

@@ -71,11 +71,11 @@ class Rival:
 class Nginx(Rival):
     """Responds to every path with the same bytes. It uses TLS 1.3 if it gets a file with a certificate and its key."""
 
-    def __init__(self, answer, certificate=None):
+    def __init__(self, response, certificate=None):
         tls = f"reuseport ssl; ssl_protocols TLSv1.3; ssl_certificate {certificate}; ssl_certificate_key {certificate};"
         super().__init__("nginx", NGINX.replace("reuseport;", tls) if certificate else NGINX)
         with open(os.path.join(self.dir, "answer"), "wb") as f:
-            f.write(answer)
+            f.write(response)
 
     def start(self):
         return super().start(["-g", "daemon off;"])

@@ -167,9 +167,9 @@ def measure(args, name, agent, floor, prepare, **load):
     sides = {"": agent, "floor": floor}
     nginx = None
     if "lua" not in load:
-        answer = call(agent.port, "GET", load["path"])[1]
-        call(floor.port, "POST", "/", answer)
-        nginx = Nginx(answer)
+        response = call(agent.port, "GET", load["path"])[1]
+        call(floor.port, "POST", "/", response)
+        nginx = Nginx(response)
         if nginx.is_installed:
             sides["nginx"] = nginx.start()
     try:
@@ -319,7 +319,7 @@ def dns(args, instances):
 
 
 # web.service.consul, A, with EDNS and room for 4,096 bytes.
-QUESTION = (
+DNS_QUERY = (
     b"\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x01\x03web\x07service\x06consul\x00\x00\x01\x00\x01"
     b"\x00\x00\x29\x10\x00\x00\x00\x00\x00\x00\x00"
 )
@@ -328,7 +328,7 @@ QUESTION = (
 def ask(port):
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as client:
         client.settimeout(5)
-        client.sendto(QUESTION, ("127.0.0.1", port))
+        client.sendto(DNS_QUERY, ("127.0.0.1", port))
         return client.recv(65535)
 
 

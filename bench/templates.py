@@ -46,8 +46,8 @@ def main():
     def ask(method, path, body=None):
         try:
             connection.request(method, path, body and json.dumps(body))
-            answer = connection.getresponse()
-            return answer.read() if answer.status == 200 else answer.read() and b""
+            response = connection.getresponse()
+            return response.read() if response.status == 200 else response.read() and b""
         except OSError:
             return connection.close() or b""
 
@@ -68,20 +68,20 @@ def main():
         if not ask("PUT", "/v1/catalog/register", entry):
             raise SystemExit("the agent rejected a registration")
 
-    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
+    with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
         limits = f"limits {{ http_max_conns_per_client = {options.services + 100} }}"
         flags = ["-dev", "-log-level=err", f"-bind={host}", f"-client={host}", "-hcl", limits]
         binary = os.path.abspath(options.agent or options.binary)
-        agent = AgentProcess("agent", flags, address=host, binary=binary, log=f"{folder}/agent.log").start(wait=False)
+        agent = AgentProcess("agent", flags, address=host, binary=binary, log=f"{directory}/agent.log").start(wait=False)
         stack.callback(agent.kill)
         until("the agent leads", lambda: b"serfHealth" in ask("GET", "/v1/health/state/passing"), agent)
         for service in range(options.services):
             for node in range(options.instances):
                 register(service, node, 8000)
-        with open(f"{folder}/in.tpl", "w", encoding="utf-8") as file:
+        with open(f"{directory}/in.tpl", "w", encoding="utf-8") as file:
             file.write(TEMPLATE)
 
-        out, began = f"{folder}/out.conf", time.monotonic()
+        out, began = f"{directory}/out.conf", time.monotonic()
         command = [
             os.path.abspath(options.binary),
             "template",
@@ -89,7 +89,7 @@ def main():
             f"-consul-addr={host}:8500",
             "-template=in.tpl:out.conf",
         ]
-        renderer = Process("template", command, log=f"{folder}/template.log", cwd=folder).start()
+        renderer = Process("template", command, log=f"{directory}/template.log", cwd=directory).start()
         stack.callback(renderer.kill)
         until("the template is rendered", lambda: os.path.exists(out), renderer)
         print(f"first render: {time.monotonic() - began:.2f} s")

@@ -4,11 +4,11 @@ import { defineConfig } from '@playwright/test';
 export default defineConfig({
   testDir: 'e2e',
   outputDir: '../artifacts/web-ui/results',
-  globalSetup: './e2e/estate/setup.ts',
-  // The tests share one estate. With one worker the projects run in the order below.
+  globalSetup: './e2e/clusters/setup.ts',
+  // The tests share the clusters. With one worker the projects run in the order below.
   workers: 1,
   retries: 0,
-  // With a broken estate, every remaining test would wait for its timeout.
+  // With a broken cluster, every remaining test would wait for its timeout.
   maxFailures: 5,
   // These take too long for every push.
   grepInvert: process.env.PRAETOR_TESTS === 'full' ? undefined : /@full/,

@@ -21,7 +21,7 @@ public sealed class AgentProcess : IAsyncLifetime
 
     public string Configuration { get; set; } = "";
 
-    public string? Folder { get; init; }
+    public string? WorkingDirectory { get; init; }
 
     public string Mode { get; init; } = "-dev";
 
@@ -57,7 +57,7 @@ public sealed class AgentProcess : IAsyncLifetime
         {
             StartInfo = new(Binary ?? "dotnet", [.. server, .. arguments])
             {
-                WorkingDirectory = Folder,
+                WorkingDirectory = WorkingDirectory,
                 RedirectStandardOutput = true,
                 Environment = { ["CONSUL_HTTP_ADDR"] = Address.Authority, ["CONSUL_HTTP_TOKEN"] = RootToken },
             },

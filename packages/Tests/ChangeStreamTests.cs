@@ -123,7 +123,7 @@ public sealed class ChangeStreamTests(AgentProcess agent) : ApplicationTests(age
     public async Task Configuration_follows_changes_although_a_proxy_blocks_the_stream()
     {
         await using var gateway = await Gateway.StartAsync(Agent);
-        gateway.Fault = it => it.Path == "/v1/praetor/watch" ? Gateway.Answer(403, "blocked") : null;
+        gateway.Fault = it => it.Path == "/v1/praetor/watch" ? Gateway.Respond(403, "blocked") : null;
         await Keys.PutStringAsync("blocked/Size", "1");
         using var settings = Applications.Builder(Agent).Configuration;
         settings["Praetor:Address"] = $"{gateway.Address}";

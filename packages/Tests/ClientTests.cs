@@ -30,7 +30,7 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
     [InlineData("/")]
     [InlineData("a/..")]
     [InlineData("../acl/token/x")]
-    public Task Name_that_would_reach_something_else_is_refused(string prefix) =>
+    public Task Name_that_would_reach_something_else_is_rejected(string prefix) =>
         Assert.ThrowsAsync<ArgumentException>(nameof(prefix), () => _client.KeyValue.DeleteTreeAsync(prefix));
 
     [Fact]

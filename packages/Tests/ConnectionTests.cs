@@ -4,7 +4,7 @@ namespace Praetor.Packages.Tests;
 
 public sealed class ConnectionTests
 {
-    private static readonly LockOptions Patient = new() { SessionTtl = Eventually.Limit };
+    private static readonly LockOptions LongTimeout = new() { SessionTtl = Eventually.Limit };
 
     [Fact]
     public async Task Write_goes_to_the_next_address_after_a_connect_timeout()
@@ -90,7 +90,7 @@ public sealed class ConnectionTests
         await agent.InitializeAsync();
         using var client = ClientOf(agent.Address, 40);
         var leases = await Task.WhenAll(
-            Enumerable.Range(0, 30).Select(it => client.Locks.AcquireAsync($"{it}", Patient))
+            Enumerable.Range(0, 30).Select(it => client.Locks.AcquireAsync($"{it}", LongTimeout))
         );
 
         var failure = await Assert.ThrowsAsync<PraetorConnectionLimitException>(() =>

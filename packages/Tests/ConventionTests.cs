@@ -96,7 +96,7 @@ public sealed class ConventionTests(AgentProcess agent) : ApplicationTests(agent
         var lease = await app
             .Services.GetRequiredService<LockClient>()
             .AcquireAsync("clock", new() { SessionTtl = TimeSpan.FromHours(1) });
-        gateway.Fault = _ => Gateway.Answer(502, "");
+        gateway.Fault = _ => Gateway.Respond(502, "");
 
         clock.Advance(TimeSpan.FromMinutes(59));
         Assert.False(lease.Lost.IsCancellationRequested);

@@ -210,7 +210,7 @@ public sealed class CredentialTests(AgentProcess agent) : IClassFixture<AgentPro
         await write.WaitAsync(Eventually.Limit);
     }
 
-    private static RequestDelegate IssueToken(string secret) => Gateway.Answer(200, $$"""{"SecretID":"{{secret}}"}""");
+    private static RequestDelegate IssueToken(string secret) => Gateway.Respond(200, $$"""{"SecretID":"{{secret}}"}""");
 
     private static PraetorClient CreateLoginClient(PraetorClientOptions options)
     {

@@ -49,14 +49,14 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
     }
 
     [Fact]
-    public async Task Discovery_waits_at_the_agent_with_the_index_of_the_last_answer()
+    public async Task Discovery_waits_at_the_agent_with_the_index_of_the_last_response()
     {
         var indexes = new ConcurrentQueue<string?>();
         await using var gateway = await Gateway.StartAsync(Agent);
         gateway.Fault = it =>
         {
             indexes.Enqueue(it.Query["index"]);
-            return Gateway.Answer(200, "[]", "42");
+            return Gateway.Respond(200, "[]", "42");
         };
         await using var proxy = await ProxyAsync(
             "http://awaited",
@@ -165,10 +165,10 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         );
         await RegisterAsync("forgotten", app);
         await RespondsAsync(app, "http://forgotten", app);
-        gateway.Fault = it => it.Method == "GET" ? Gateway.Answer(502, "") : null;
+        gateway.Fault = it => it.Method == "GET" ? Gateway.Respond(502, "") : null;
         // The second shows that the client has seen the first.
         await gateway.FaultsAsync(2);
-        gateway.Fault = it => it.Method == "GET" ? Gateway.Answer(200, "[]", "1") : null;
+        gateway.Fault = it => it.Method == "GET" ? Gateway.Respond(200, "[]", "1") : null;
         await gateway.FaultsAsync(2);
         Assert.Equal(app.Urls, await ResolveAsync(app, "http://forgotten"));
         await Eventually.TrueAsync(async () => !(await ResolveAsync(app, "http://forgotten")).SequenceEqual(app.Urls));
@@ -196,7 +196,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
             {
                 it.Response.Headers["X-Consul-KnownLeader"] = knowsLeader;
                 var json = $$"""[{"Node":{"Node":"n","Address":"203.0.113.1"},"Service":{"Port":{{port}} } }]""";
-                return Gateway.Answer(200, json, "1")(it);
+                return Gateway.Respond(200, json, "1")(it);
             };
     }
 
@@ -268,7 +268,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         async Task<bool> IsResolvedAsync() => await ResolveAsync(caller, "http://db") is ["http://203.0.113.1:81"];
 
         RequestDelegate Respond(string status) =>
-            Gateway.Answer(
+            Gateway.Respond(
                 200,
                 $$"""
                 [{"Node":{"Node":"n","Address":"203.0.113.1"},"Service":{"ID":"db","Port":81,"Meta":{"{{metaKey}}":"0"} },

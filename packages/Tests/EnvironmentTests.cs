@@ -8,7 +8,7 @@ namespace Praetor.Packages.Tests;
 [Collection(nameof(EnvironmentTests))]
 public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentProcess>, IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory().FullName;
     private readonly Dictionary<string, string?> _before = [];
 
     public void Dispose()
@@ -18,7 +18,7 @@ public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentPr
             Environment.SetEnvironmentVariable(name, value);
         }
 
-        Directory.Delete(_folder, recursive: true);
+        Directory.Delete(_directory, recursive: true);
     }
 
     // G-Research/consuldotnet#16; PlayFab/consuldotnet#66; Ocelot#982. DefaultProxy is what HTTP_PROXY sets.
@@ -53,7 +53,7 @@ public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentPr
     [Fact]
     public async Task Unix_socket_is_an_address()
     {
-        var address = $"unix://{_folder}/http";
+        var address = $"unix://{_directory}/http";
         await using var own = new AgentProcess { Configuration = $$"""addresses { http = "{{address}} 127.0.0.1" }""" };
         await own.InitializeAsync();
         Set("CONSUL_HTTP_ADDR", address);
@@ -61,12 +61,12 @@ public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentPr
     }
 
     [Fact]
-    public async Task Tls_follows_the_variables_and_refuses_a_foreign_authority_and_a_wrong_name()
+    public async Task Tls_follows_the_variables_and_rejects_a_foreign_CA_and_a_wrong_name()
     {
         var port = Ports.Free();
         await using var own = new AgentProcess
         {
-            Folder = _folder,
+            WorkingDirectory = _directory,
             Configuration = $$"""
                 ports { https = {{port}} }
                 verify_incoming_https = true
@@ -92,20 +92,20 @@ public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentPr
         await own.InitializeAsync();
         Set("CONSUL_HTTP_ADDR", $"http://127.0.0.1:{port}");
         Set("CONSUL_HTTP_SSL", "true");
-        Assert.Contains("certificate chain", await RefusalAsync(new()));
-        Set("CONSUL_CACERT", $"{_folder}/consul-agent-ca.pem");
-        await RefusalAsync(new());
-        Set("CONSUL_CLIENT_CERT", $"{_folder}/dc1-client-consul-0.pem");
-        Set("CONSUL_CLIENT_KEY", $"{_folder}/dc1-client-consul-0-key.pem");
+        Assert.Contains("certificate chain", await RejectionAsync(new()));
+        Set("CONSUL_CACERT", $"{_directory}/consul-agent-ca.pem");
+        await RejectionAsync(new());
+        Set("CONSUL_CLIENT_CERT", $"{_directory}/dc1-client-consul-0.pem");
+        Set("CONSUL_CLIENT_KEY", $"{_directory}/dc1-client-consul-0-key.pem");
         await RequestAsync(new());
         Assert.Contains(
             "certificate chain",
-            await RefusalAsync(new() { Tls = { CaFile = $"{_folder}/foreign-agent-ca.pem" } })
+            await RejectionAsync(new() { Tls = { CaFile = $"{_directory}/foreign-agent-ca.pem" } })
         );
         Set("CONSUL_TLS_SERVER_NAME", "server.dc2.consul");
-        Assert.Contains("NameMismatch", await RefusalAsync(new()));
+        Assert.Contains("NameMismatch", await RejectionAsync(new()));
         await RequestAsync(new() { Tls = { ServerName = "server.dc1.consul" } });
-        Set("CONSUL_CACERT", $"{_folder}/consul-agent-ca-key.pem");
+        Set("CONSUL_CACERT", $"{_directory}/consul-agent-ca-key.pem");
         await Assert.ThrowsAsync<ArgumentException>(() => RequestAsync(new()));
     }
 
@@ -115,7 +115,7 @@ public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentPr
         Assert.Equal(["dc1"], (await client.Catalog.ListDatacentersAsync()).Value);
     }
 
-    private static async Task<string> RefusalAsync(PraetorClientOptions options) =>
+    private static async Task<string> RejectionAsync(PraetorClientOptions options) =>
         (await Assert.ThrowsAsync<PraetorUnreachableException>(() => RequestAsync(options))).Message;
 
     private void Set(string name, string value)

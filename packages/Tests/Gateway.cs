@@ -34,7 +34,7 @@ internal sealed class Gateway : IAsyncDisposable
 
     public static Task HangAsync(HttpContext context) => Task.Delay(Timeout.Infinite, context.RequestAborted);
 
-    public static RequestDelegate Answer(int status, string text, string? index = null) =>
+    public static RequestDelegate Respond(int status, string text, string? index = null) =>
         context =>
         {
             context.Response.Headers["X-Consul-Index"] = index;
@@ -54,7 +54,7 @@ internal sealed class Gateway : IAsyncDisposable
     {
         if (!HasChangeStream && context.Request.Path == "/v1/praetor/watch")
         {
-            return Answer(404, "")(context);
+            return Respond(404, "")(context);
         }
 
         var fault = Fault(context.Request);

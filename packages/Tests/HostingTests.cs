@@ -71,7 +71,7 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         builder.Configuration["Praetor:Address"] = $"{gateway.Address}";
         builder.Services.AddPraetorClient(it => it.TimeProvider = clock);
         await using var app = await StartAsync(builder, "draining", it => it.DrainTime = drainTime);
-        gateway.Fault = _ => Gateway.Answer(502, "");
+        gateway.Fault = _ => Gateway.Respond(502, "");
         await app.StopAsync();
         Assert.Contains(drainTime, clock.Delays);
     }

@@ -48,9 +48,9 @@ public sealed class InstanceFailureTests(AgentProcess agent) : ApplicationTests(
     public async Task One_bad_instance_of_three_does_not_open_the_circuit_for_all(string fault)
     {
         await using WebApplication bad =
-                await ServeAsync(fault is "hanging" ? Gateway.HangAsync : Gateway.Answer(503, "")),
-            one = await ServeAsync(Gateway.Answer(200, "")),
-            two = await ServeAsync(Gateway.Answer(200, ""));
+                await ServeAsync(fault is "hanging" ? Gateway.HangAsync : Gateway.Respond(503, "")),
+            one = await ServeAsync(Gateway.Respond(200, "")),
+            two = await ServeAsync(Gateway.Respond(200, ""));
         await RegisterAsync(fault, bad, one, two);
         await using var caller = await StartCallerAsync(it =>
             it.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler())
@@ -64,7 +64,7 @@ public sealed class InstanceFailureTests(AgentProcess agent) : ApplicationTests(
     public async Task Instance_is_avoided_after_timeouts()
     {
         await using WebApplication frozen = await ServeAsync(Gateway.HangAsync),
-            working = await ServeAsync(Gateway.Answer(200, ""));
+            working = await ServeAsync(Gateway.Respond(200, ""));
         await RegisterAsync("frozen", frozen, working);
         await using var caller = await StartCallerAsync();
         await ResolveAsync(caller, "http://frozen");
@@ -83,8 +83,8 @@ public sealed class InstanceFailureTests(AgentProcess agent) : ApplicationTests(
     [Fact]
     public async Task Instances_are_still_called_when_all_of_them_fail()
     {
-        await using WebApplication one = await ServeAsync(Gateway.Answer(503, "")),
-            two = await ServeAsync(Gateway.Answer(503, ""));
+        await using WebApplication one = await ServeAsync(Gateway.Respond(503, "")),
+            two = await ServeAsync(Gateway.Respond(503, ""));
         await RegisterAsync("hopeless", one, two);
         await using var caller = await StartCallerAsync();
         for (var call = 0; call < 20; call++)
@@ -124,7 +124,7 @@ public sealed class InstanceFailureTests(AgentProcess agent) : ApplicationTests(
         Task RespondAsync(HttpContext context) =>
             context.Request.Path.Value switch
             {
-                "/error" => Gateway.Answer(500, "")(context),
+                "/error" => Gateway.Respond(500, "")(context),
                 "/cancellation" => Task.WhenAll(call!.CancelAsync(), Gateway.HangAsync(context)),
                 _ => context.Response.WriteAsync($"{context.Connection.LocalPort}"),
             };
@@ -150,7 +150,7 @@ public sealed class InstanceFailureTests(AgentProcess agent) : ApplicationTests(
         await using var gateway = await Gateway.StartAsync(Agent);
         gateway.Fault = it =>
             it.Path == "/v1/health/service/db" && it.Query["peer"] == "east"
-                ? Gateway.Answer(200, Imported, "1")
+                ? Gateway.Respond(200, Imported, "1")
                 : null;
         await using var caller = await StartCallerAsync(it =>
             it.Configuration["Praetor:Address"] = $"{gateway.Address}"

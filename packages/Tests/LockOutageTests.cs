@@ -45,7 +45,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
         await using var lease = await client.Locks.AcquireAsync("cut", new() { SessionTtl = TimeSpan.FromSeconds(5) });
-        gateway.Fault = _ => Gateway.Answer(502, "");
+        gateway.Fault = _ => Gateway.Respond(502, "");
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
         Assert.Equal(lease.SessionId, (await agent.Client.KeyValue.GetAsync("cut")).Value?.Session);
     }
@@ -58,14 +58,14 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     {
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
-        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(status, text) : null;
+        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Respond(status, text) : null;
         await using (var lease = await client.Locks.AcquireAsync("held", new() { SessionTtl = Eventually.Limit }))
         {
             await gateway.FaultsAsync(2);
             Assert.False(lease.Lost.IsCancellationRequested);
         }
 
-        gateway.Fault = _ => Gateway.Answer(status, text);
+        gateway.Fault = _ => Gateway.Respond(status, text);
         await Assert.ThrowsAnyAsync<PraetorException>(() => client.Sessions.TryRenewAsync("any"));
         var candidate = client.Locks.RunAsLeaderAsync("held", (_, _) => Task.CompletedTask);
         await gateway.FaultsAsync(2);
@@ -80,7 +80,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         using var client = ClientOf(gateway);
         var options = new LockOptions { SessionTtl = TimeSpan.FromHours(1), LockDelay = TimeSpan.FromMinutes(1) };
         var lease = await client.Locks.AcquireAsync("abandoned", options);
-        gateway.Fault = _ => Gateway.Answer(502, "");
+        gateway.Fault = _ => Gateway.Respond(502, "");
         await lease.DisposeAsync();
 
         gateway.Fault = _ => null;
@@ -142,7 +142,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
             "restored",
             new() { SessionTtl = TimeSpan.FromHours(1) }
         );
-        gateway.Fault = _ => Gateway.Answer(502, "");
+        gateway.Fault = _ => Gateway.Respond(502, "");
         var options = new LockOptions { SessionTtl = TimeSpan.FromSeconds(3), LockDelay = TimeSpan.FromSeconds(8) };
         var candidate = own.Client.Locks.AcquireAsync("restored", options);
         await Eventually.TrueAsync(async () => (await own.Client.Sessions.ListAsync()).Value.Count == 2);
@@ -208,7 +208,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         static Task RejectAsync(HttpContext context)
         {
             context.Response.Headers["X-Praetor-Error"] = "invalid";
-            return Gateway.Answer(500, "Missing node registration")(context);
+            return Gateway.Respond(500, "Missing node registration")(context);
         }
     }
 
@@ -218,12 +218,12 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
         var held = await agent.Client.Locks.AcquireAsync("standby");
-        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(502, "") : null;
+        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Respond(502, "") : null;
         var failed = gateway.FaultsAsync(1);
         var candidate = client.Locks.RunAsLeaderAsync("standby", (_, _) => Task.CompletedTask);
         await failed;
         gateway.Fault = it =>
-            it.Method == "GET" ? Gateway.Answer(429, "Your IP is issuing too many concurrent connections") : null;
+            it.Method == "GET" ? Gateway.Respond(429, "Your IP is issuing too many concurrent connections") : null;
         await gateway.FaultsAsync(2);
         gateway.Fault = _ => null;
         await held.DisposeAsync();

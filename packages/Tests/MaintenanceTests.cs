@@ -67,7 +67,7 @@ public sealed class MaintenanceTests : IAsyncLifetime
         // Only the servers know that a node has failed in the gossip pool.
         await _agents[first].Client.Agent.SetNodeMaintenanceAsync(false);
         var failed = $$"""[{"Node":"n{{1 - first}}","CheckID":"serfHealth","Status":"critical"}]""";
-        _gateways[1 - first].Fault = it => it.Path == "/v1/health/state/critical" ? Gateway.Answer(200, failed) : null;
+        _gateways[1 - first].Fault = it => it.Path == "/v1/health/state/critical" ? Gateway.Respond(200, failed) : null;
         await Eventually.TrueAsync(async () => await FindAsync() == first);
     }
 
@@ -80,7 +80,7 @@ public sealed class MaintenanceTests : IAsyncLifetime
         foreach (var (agent, gateway) in _agents.Zip(_gateways))
         {
             await agent.Client.Agent.SetNodeMaintenanceAsync(true);
-            gateway.Fault = it => it.Path == "/v1/health/state/critical" ? Gateway.Answer(200, critical) : null;
+            gateway.Fault = it => it.Path == "/v1/health/state/critical" ? Gateway.Respond(200, critical) : null;
         }
 
         await using var app = await StartAsync(_gateways);
@@ -101,7 +101,7 @@ public sealed class MaintenanceTests : IAsyncLifetime
         await _agents[first].Client.Agent.SetServiceMaintenanceAsync(Id, true);
         await WaitForHeartbeatsAsync();
 
-        _gateways[first].Fault = _ => Gateway.Answer(502, "");
+        _gateways[first].Fault = _ => Gateway.Respond(502, "");
         await _gateways[first].FaultsAsync(4);
 
         Assert.Empty((await ListAsync())[1 - first]);

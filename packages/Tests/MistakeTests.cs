@@ -36,7 +36,7 @@ public sealed class MistakeTests(AgentProcess agent) : ApplicationTests(agent)
     public async Task Unreadable_response_or_missing_endpoint_is_not_an_unreachable_agent(int status, string text)
     {
         await using var gateway = await Gateway.StartAsync(Agent);
-        gateway.Fault = _ => Gateway.Answer(status, text);
+        gateway.Fault = _ => Gateway.Respond(status, text);
         using var client = new PraetorClient(new() { Addresses = { gateway.Address } });
         Assert.False((await Assert.ThrowsAsync<PraetorException>(() => client.Peerings.ListAsync())).IsTransient);
     }

@@ -34,7 +34,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     public async Task Error_of_one_request_does_not_send_the_client_back_to_a_failed_agent()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        gateway.Fault = _ => Gateway.Answer(502, "");
+        gateway.Fault = _ => Gateway.Respond(502, "");
         using var client = ClientOf(gateway.Address, agent.Address);
         await client.KeyValue.GetAsync("stays");
         await Assert.ThrowsAsync<PraetorException>(() =>
@@ -61,7 +61,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
         await using var failing = await ServeAsync(it =>
         {
             it.Response.Headers["X-Praetor-Error"] = code;
-            return Gateway.Answer(500, "failed")(it);
+            return Gateway.Respond(500, "failed")(it);
         });
         using var client = ClientOf(new(failing.Urls.Single()), agent.Address);
 

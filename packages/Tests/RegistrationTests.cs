@@ -63,7 +63,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
     }
 
     [Fact]
-    public async Task Two_workers_on_one_machine_are_two_instances()
+    public async Task Two_workers_on_one_host_are_two_instances()
     {
         using IHost first = Worker(),
             second = Worker();
@@ -155,7 +155,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
             }
         );
         await Eventually.TrueAsync(() => runs >= 3);
-        gateway.Fault = _ => Gateway.Answer(200, "");
+        gateway.Fault = _ => Gateway.Respond(200, "");
         await gateway.FaultsAsync(4);
         Assert.Equal(3, runs);
         result.SetResult(HealthCheckResult.Healthy());
@@ -166,7 +166,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
     public async Task Instance_deregisters_although_it_cannot_look_for_a_successor()
     {
         await using var gateway = await Gateway.StartAsync(Agent);
-        gateway.Fault = it => it.Method == "GET" ? Gateway.Answer(403, "blocked") : null;
+        gateway.Fault = it => it.Method == "GET" ? Gateway.Respond(403, "blocked") : null;
         await using var app = await StartAsync(
             "blind",
             it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"

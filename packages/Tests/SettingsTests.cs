@@ -7,12 +7,12 @@ namespace Praetor.Packages.Tests;
 public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProcess>, IDisposable
 {
     private readonly KeyValueClient _keys = agent.Client.KeyValue;
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory();
     private readonly ConcurrentQueue<Exception> _errors = new();
 
-    private string Copy => Path.Combine(_folder.FullName, "new/copy.json");
+    private string Copy => Path.Combine(_directory.FullName, "new/copy.json");
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _directory.Delete(recursive: true);
 
     // Winton#55, #58, #79, #128
     [Fact]
@@ -40,7 +40,7 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     [Theory]
     [InlineData("denied")]
     [InlineData("invalid")]
-    public async Task Start_with_a_bad_answer_takes_the_copy_and_keeps_it(string fault)
+    public async Task Start_with_a_bad_response_takes_the_copy_and_keeps_it(string fault)
     {
         await _keys.PutStringAsync($"{fault}/Size", "5");
         Load(fault).Dispose();
@@ -81,7 +81,7 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     }
 
     [Fact]
-    public async Task Settings_stay_when_the_token_loses_its_rights()
+    public async Task Settings_stay_when_the_token_loses_its_permissions()
     {
         var permissions = await Permissions.CreateAsync(agent, """key_prefix "kept/" { policy = "read" }""");
         await _keys.PutStringAsync("kept/Size", "5");
@@ -102,7 +102,7 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     {
         await using var gateway = await Gateway.StartAsync(agent);
         gateway.HasChangeStream = false;
-        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(200, response, "2") : null;
+        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Respond(200, response, "2") : null;
         await _keys.PutStringAsync("nonsense/Size", "5");
         using var settings = Load("nonsense", it => it.Client.Addresses[0] = gateway.Address);
         await Eventually.TrueAsync(() => !_errors.IsEmpty);

@@ -17,9 +17,9 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
     {
         await using var away = new AgentProcess();
         await _keys.PutStringAsync("absent/", "");
-        Assert.Contains("no keys under absent/", Failure(agent, it => it.AddPraetor("absent", Patient)));
-        Assert.Contains("absent.json does not exist", Failure(agent, it => it.AddPraetorJson("absent.json", Patient)));
-        Assert.Contains("cannot be reached", Failure(away, it => it.AddPraetor("absent", Patient)));
+        Assert.Contains("no keys under absent/", Failure(agent, it => it.AddPraetor("absent", LongTimeout)));
+        Assert.Contains("absent.json does not exist", Failure(agent, it => it.AddPraetorJson("absent.json", LongTimeout)));
+        Assert.Contains("cannot be reached", Failure(away, it => it.AddPraetor("absent", LongTimeout)));
         Load(agent, it => it.AddPraetor("absent", Optional).AddPraetorJson("absent.json", Optional)).Dispose();
         Load(away, it => it.AddPraetor("absent", Optional)).Dispose();
     }
@@ -45,8 +45,8 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
             Key,
             """{ "Db": { "Hosts": ["a", "b"] }, /* as in a file */ "Praetor": { "Token": "x" } }"""
         );
-        Assert.Contains("call AddPraetorJson", Failure(agent, it => it.AddPraetor(Key, Patient)));
-        using var settings = Load(agent, it => it.AddPraetorJson(Key, Patient));
+        Assert.Contains("call AddPraetorJson", Failure(agent, it => it.AddPraetor(Key, LongTimeout)));
+        using var settings = Load(agent, it => it.AddPraetorJson(Key, LongTimeout));
         Assert.Equal("b", settings["db:hosts:1"]);
         Assert.Equal(AgentProcess.RootToken, settings["Praetor:Token"]);
         await _keys.PutStringAsync(Key, """{ "Db": { "Hosts": ["c"] } }""");
@@ -59,7 +59,7 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
     {
         await _keys.PutStringAsync("older/Size", "5");
         using var host = Host.CreateDefaultBuilder(Applications.Arguments(agent))
-            .ConfigureAppConfiguration(it => it.AddPraetor("older", Patient))
+            .ConfigureAppConfiguration(it => it.AddPraetor("older", LongTimeout))
             .Build();
         Assert.Equal("5", host.Services.GetRequiredService<IConfiguration>()["Size"]);
     }
@@ -71,7 +71,7 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
         var json =
             $$"""{ "Own": "1", "Praetor": { "Address": "{{agent.Address}}", "Token": "{{AgentProcess.RootToken}}" } }""";
         var builder = new ConfigurationBuilder().AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(json)));
-        using var settings = (ConfigurationRoot)builder.AddPraetor("streamed", Patient).Build();
+        using var settings = (ConfigurationRoot)builder.AddPraetor("streamed", LongTimeout).Build();
         Assert.Equal(("1", "5"), (settings["Own"], settings["Size"]));
     }
 
@@ -125,7 +125,7 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
         Assert.Equal("5", settings["Size"]);
     }
 
-    private static void Patient(PraetorConfigurationSource source)
+    private static void LongTimeout(PraetorConfigurationSource source)
     {
         source.LoadTimeout = Eventually.Limit;
         source.OnError = _ => { };
@@ -133,7 +133,7 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
 
     private static void Optional(PraetorConfigurationSource source)
     {
-        Patient(source);
+        LongTimeout(source);
         source.Optional = true;
     }
 

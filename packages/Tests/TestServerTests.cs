@@ -80,7 +80,7 @@ public sealed class TestServerTests
     }
 
     [Fact]
-    public async Task Name_of_a_web_page_is_refused()
+    public async Task Name_of_a_web_page_is_rejected()
     {
         await using var server = await PraetorTestServer.StartAsync();
         using var http = new HttpClient { DefaultRequestHeaders = { Host = "rebound.example" } };

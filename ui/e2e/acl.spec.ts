@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import type { Estate } from './estate/Estate';
-import { webAccessor, webSecret } from './estate/secured';
+import type { Clusters } from './clusters/Clusters';
+import { webAccessor, webSecret } from './clusters/secured';
 import { expect, expectAccessible, openSecured, test } from './fixtures';
 import { button, card, link, row, submit } from './locators';
 
@@ -8,16 +8,16 @@ const field = (page: Page, label: string) => page.getByLabel(label, { exact: tru
 const press = (page: Page, name: string) => button(page, name).press('Enter');
 const main = (page: Page) => page.getByRole('main');
 
-const createToken = async (estate: Estate, policy: string) =>
-  JSON.parse(await estate.secured.put('/v1/acl/token', { Policies: [{ Name: policy }] }));
+const createToken = async (clusters: Clusters, policy: string) =>
+  JSON.parse(await clusters.secured.put('/v1/acl/token', { Policies: [{ Name: policy }] }));
 
 async function enterSecret(page: Page, secret: string) {
   await page.getByLabel('Secret ID').fill(secret);
   await page.keyboard.press('Enter');
 }
 
-async function logIn(page: Page, estate: Estate) {
-  await openSecured(page, estate, 'dc1/services?filter=w', '');
+async function logIn(page: Page, clusters: Clusters) {
+  await openSecured(page, clusters, 'dc1/services?filter=w', '');
   await press(page, 'Sign in');
   await press(page, 'Sign in with Company account');
   await field(page, 'User').fill('ada');
@@ -25,8 +25,8 @@ async function logIn(page: Page, estate: Estate) {
   await expect(row(page, 'web')).toBeVisible();
 }
 
-const loginCount = async (estate: Estate) =>
-  (await estate.secured.get<unknown[] | null>('/v1/acl/tokens?authmethod=company'))?.length ?? 0;
+const loginCount = async (clusters: Clusters) =>
+  (await clusters.secured.get<unknown[] | null>('/v1/acl/tokens?authmethod=company'))?.length ?? 0;
 
 /** When it types over coloured text, Chromium tries to keep the colour with an inline style, which the CSP reports. */
 async function rewrite(editor: Locator, text: string) {
@@ -49,8 +49,8 @@ async function remove(page: Page, nextTitle: string) {
   await expect(page.locator('h1')).toHaveText(nextTitle);
 }
 
-test('a token is checked, shows what it may read, and outlasts signing out', async ({ page, estate }) => {
-  await openSecured(page, estate, 'dc1/services', '');
+test('a token is checked, shows what it may read, and outlasts signing out', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/services', '');
   await expect(main(page)).toContainText('You are not signed in');
   await press(page, 'Enter a token');
   await enterSecret(page, webAccessor);
@@ -66,11 +66,11 @@ test('a token is checked, shows what it may read, and outlasts signing out', asy
   await press(page, 'Signed in: Web deployments');
   await press(page, 'Sign out');
   await expect(main(page)).toContainText('You are not signed in');
-  expect(await estate.secured.get(`/v1/acl/token/${webAccessor}`)).toMatchObject({ SecretID: webSecret });
+  expect(await clusters.secured.get(`/v1/acl/token/${webAccessor}`)).toMatchObject({ SecretID: webSecret });
 });
 
-test('a value is gone as soon as the token changes, before the agent has responded', async ({ page, estate }) => {
-  await openSecured(page, estate, 'dc1/kv/payments/password/edit');
+test('a value is gone as soon as the token changes, before the agent has responded', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/kv/payments/password/edit');
   await expect(main(page)).toContainText('hunter2');
   let release = () => {};
   const released = new Promise<void>((resolve) => {
@@ -85,52 +85,52 @@ test('a value is gone as soon as the token changes, before the agent has respond
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-test('a read-only token is offered no change, and its deletion is reported', async ({ page, estate }) => {
-  const reader = await createToken(estate, 'builtin/global-read-only');
-  await openSecured(page, estate, `dc1/acls/tokens/${webAccessor}`, reader.SecretID);
+test('a read-only token is offered no change, and its deletion is reported', async ({ page, clusters }) => {
+  const reader = await createToken(clusters, 'builtin/global-read-only');
+  await openSecured(page, clusters, `dc1/acls/tokens/${webAccessor}`, reader.SecretID);
   await expect(main(page)).toContainText('Hidden without acl:write');
   await expect(field(page, 'Description')).toBeDisabled();
   await expect(button(page, 'Delete')).toHaveCount(0);
-  await estate.secured.send('DELETE', `/v1/acl/token/${reader.AccessorID}`);
+  await clusters.secured.send('DELETE', `/v1/acl/token/${reader.AccessorID}`);
   await expect(main(page)).not.toContainText('Web deployments');
   await expect(main(page)).toContainText('Your token has expired or was deleted');
   await press(page, 'Continue without a token');
   await expect(main(page)).toContainText('You are not signed in');
 });
 
-test('a login by OIDC returns to its page, and signing out destroys its token', async ({ page, estate }) => {
-  await logIn(page, estate);
+test('a login by OIDC returns to its page, and signing out destroys its token', async ({ page, clusters }) => {
+  await logIn(page, clusters);
   await expect(page).toHaveURL(/dc1\/services\?filter=w$/);
   expect(await page.evaluate(() => [localStorage.length, ...Object.keys(sessionStorage)])).toEqual([
     0,
     'praetor.token',
   ]);
-  expect(await loginCount(estate)).toBe(1);
+  expect(await loginCount(clusters)).toBe(1);
   await press(page, 'Signed in');
   await press(page, 'Sign out');
-  await expect.poll(() => loginCount(estate)).toBe(0);
+  await expect.poll(() => loginCount(clusters)).toBe(0);
 
-  await openSecured(page, estate, 'oidc/callback?state=a&code=b', '');
+  await openSecured(page, clusters, 'oidc/callback?state=a&code=b', '');
   await expect(page.getByRole('dialog')).toContainText('No login was begun in this tab');
 });
 
-test('signing out destroys the token of a login that could not be read', async ({ page, estate }) => {
+test('signing out destroys the token of a login that could not be read', async ({ page, clusters }) => {
   await page.route('**/v1/acl/token/self*', (route) => route.fulfill({ status: 500, body: 'No cluster leader' }));
-  await logIn(page, estate);
+  await logIn(page, clusters);
   await page.locator('.token-button').press('Enter');
   await press(page, 'Sign out');
-  await expect.poll(() => loginCount(estate)).toBe(0);
+  await expect.poll(() => loginCount(clusters)).toBe(0);
 });
 
-test('entering another secret destroys the token of a login', async ({ page, estate }) => {
-  await logIn(page, estate);
+test('entering another secret destroys the token of a login', async ({ page, clusters }) => {
+  await logIn(page, clusters);
   await press(page, 'Signed in');
   await enterSecret(page, webSecret);
-  await expect.poll(() => loginCount(estate)).toBe(0);
+  await expect.poll(() => loginCount(clusters)).toBe(0);
 });
 
-test('a token is created, explained, changed, cloned and deleted', async ({ page, estate }) => {
-  await openSecured(page, estate, 'dc1/acls/tokens/create');
+test('a token is created, explained, changed, cloned and deleted', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/acls/tokens/create');
   await field(page, 'Description').fill('Builds');
   await press(page, 'Add web-team');
   await press(page, 'Add Service identity');
@@ -142,7 +142,7 @@ test('a token is created, explained, changed, cloned and deleted', async ({ page
   await field(page, 'Name').fill('cache');
   await field(page, 'Expires after').fill('2h');
   const id = await create(page, 'Builds');
-  const read = () => estate.secured.get<{ SecretID: string }>(`/v1/acl/token/${id}`);
+  const read = () => clusters.secured.get<{ SecretID: string }>(`/v1/acl/token/${id}`);
   const kept = {
     ExpirationTime: expect.any(String),
     ServiceIdentities: [{ ServiceName: 'ci', Datacenters: ['dc1', 'dc2'] }],
@@ -175,12 +175,12 @@ test('a token is created, explained, changed, cloned and deleted', async ({ page
   await remove(page, 'Tokens');
   await expect(row(page, 'Builds')).toHaveCount(1);
   await link(page, 'Builds').press('Enter');
-  await estate.secured.send('DELETE', `/v1/acl/token/${id}`);
+  await clusters.secured.send('DELETE', `/v1/acl/token/${id}`);
   await expect(main(page)).toContainText('Not found');
 });
 
-test('rules are completed and checked, and a change by someone else is shown', async ({ page, estate }) => {
-  await openSecured(page, estate, 'dc1/acls/policies/create');
+test('rules are completed and checked, and a change by someone else is shown', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/acls/policies/create');
   await field(page, 'Name').fill('jobs');
   await page.getByRole('textbox', { name: 'Rules' }).pressSequentially('key_p');
   await page.getByRole('option', { name: 'key_prefix' }).click();
@@ -194,31 +194,31 @@ test('rules are completed and checked, and a change by someone else is shown', a
   await rewrite(page.getByRole('textbox', { name: 'Rules' }), 'operator = "read"');
   await expect(main(page)).toContainText('No problem found');
   const target = `/v1/acl/policy/${await create(page, 'jobs')}`;
-  expect(await estate.secured.get(target)).toMatchObject({ Rules: 'operator = "read"' });
+  expect(await clusters.secured.get(target)).toMatchObject({ Rules: 'operator = "read"' });
 
   await field(page, 'Description').fill('mine');
-  await estate.secured.put(target, { Name: 'jobs', Description: 'theirs' });
+  await clusters.secured.put(target, { Name: 'jobs', Description: 'theirs' });
   await expect(main(page)).toContainText('Saving overwrites that change');
   await press(page, 'Discard');
   await expect(field(page, 'Description')).toHaveValue('theirs');
   await remove(page, 'Policies');
 });
 
-test('a role is created with a policy that the search finds', async ({ page, estate }) => {
-  await openSecured(page, estate, 'dc1/acls/roles/create');
+test('a role is created with a policy that the search finds', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/acls/roles/create');
   await field(page, 'Name').fill('auditors');
   await field(page, 'Search policies').fill('read-only');
   await expect(button(page, 'Add builtin/global-read-only')).toBeVisible();
   await page.keyboard.press('Enter');
   const id = await create(page, 'auditors');
-  expect(await estate.secured.get(`/v1/acl/role/${id}`)).toMatchObject({
+  expect(await clusters.secured.get(`/v1/acl/role/${id}`)).toMatchObject({
     Policies: [{ Name: 'builtin/global-read-only' }],
   });
   await remove(page, 'Roles');
 });
 
-test('an auth method gets a binding rule, and replaces no other method', async ({ page, estate }) => {
-  await openSecured(page, estate, 'dc1/acls/auth-methods/create');
+test('an auth method gets a binding rule, and replaces no other method', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/acls/auth-methods/create');
   await field(page, 'Name').fill('company');
   await press(page, 'Create');
   await expect(main(page)).toContainText('The name “company” is in use');
@@ -236,10 +236,10 @@ test('an auth method gets a binding rule, and replaces no other method', async (
   await page.getByLabel('to confirm').fill('jobs');
   await page.keyboard.press('Enter');
   await expect(page.locator('h1')).toHaveText('Auth methods');
-  expect(await estate.secured.get('/v1/acl/auth-methods')).toMatchObject([{ Name: 'company' }]);
+  expect(await clusters.secured.get('/v1/acl/auth-methods')).toMatchObject([{ Name: 'company' }]);
 });
 
-test('typing in a form does not sort the policies again', async ({ page, estate }) => {
+test('typing in a form does not sort the policies again', async ({ page, clusters }) => {
   await page.addInitScript(() => {
     function compare(name: string) {
       if (name.startsWith('counted')) performance.mark('compared');
@@ -250,7 +250,7 @@ test('typing in a form does not sort the policies again', async ({ page, estate 
   const comparisons = () => page.evaluate(() => performance.getEntriesByName('compared').length);
   const json = ['counted-1', 'counted-2'].map((Name) => ({ ID: Name, Name }));
   await page.route('**/v1/acl/policies?*', (route) => route.fulfill({ json }));
-  await openSecured(page, estate, 'dc1/acls/tokens/create');
+  await openSecured(page, clusters, 'dc1/acls/tokens/create');
   await expect(button(page, 'Add counted-1')).toBeVisible();
   const before = await comparisons();
   expect(before).toBeGreaterThan(0);
@@ -258,16 +258,16 @@ test('typing in a form does not sort the policies again', async ({ page, estate 
   expect(await comparisons()).toBe(before);
 });
 
-test('text that is typed during a save is kept', async ({ page, estate }) => {
-  const { ID } = JSON.parse(await estate.secured.put('/v1/acl/policy', { Name: 'slow' }));
+test('text that is typed during a save is kept', async ({ page, clusters }) => {
+  const { ID } = JSON.parse(await clusters.secured.put('/v1/acl/policy', { Name: 'slow' }));
   await page.route(`**/v1/acl/policy/${ID}?*`, async (route) => {
     if (route.request().method() === 'PUT') await field(page, 'Description').fill('one two');
     await route.continue();
   });
-  await openSecured(page, estate, `dc1/acls/policies/${ID}`);
+  await openSecured(page, clusters, `dc1/acls/policies/${ID}`);
   await field(page, 'Description').fill('one');
   await press(page, 'Save');
-  await expect.poll(() => estate.secured.get(`/v1/acl/policy/${ID}`)).toMatchObject({ Description: 'one' });
+  await expect.poll(() => clusters.secured.get(`/v1/acl/policy/${ID}`)).toMatchObject({ Description: 'one' });
   await expect(button(page, 'Save')).toBeEnabled();
   await expect(field(page, 'Description')).toHaveValue('one two');
   await expect(main(page)).not.toContainText('Saving overwrites that change');
@@ -275,21 +275,21 @@ test('text that is typed during a save is kept', async ({ page, estate }) => {
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-test('deleting the token in use says whose it is', async ({ page, estate }) => {
-  const { AccessorID } = await estate.secured.get<{ AccessorID: string }>('/v1/acl/token/self');
-  await openSecured(page, estate, `dc1/acls/tokens/${AccessorID}`);
+test('deleting the token in use says whose it is', async ({ page, clusters }) => {
+  const { AccessorID } = await clusters.secured.get<{ AccessorID: string }>('/v1/acl/token/self');
+  await openSecured(page, clusters, `dc1/acls/tokens/${AccessorID}`);
   await press(page, 'Delete');
   await expect(page.getByRole('dialog')).toContainText('You are signed in with this token');
 });
 
 // The list is served by the test, because 10,000 writes would take most of the time of this file.
-test('one of 10,000 tokens is found, and only the visible ones are rendered', async ({ page, estate }) => {
+test('one of 10,000 tokens is found, and only the visible ones are rendered', async ({ page, clusters }) => {
   const json = Array.from({ length: 10_000 }, (_, n) => ({
     AccessorID: crypto.randomUUID(),
     ServiceIdentities: [{ ServiceName: `job-${n}` }],
   }));
   await page.route('**/v1/acl/tokens?*', (route) => route.fulfill({ json }));
-  await openSecured(page, estate, 'dc1/acls/tokens');
+  await openSecured(page, clusters, 'dc1/acls/tokens');
   await expect(main(page)).toContainText('10,000 of 10,000');
   expect(await row(page, 'job').count()).toBeLessThan(100);
   await page.getByRole('searchbox').pressSequentially('job-9876');

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { registerFleet, setFleetCheck } from './estate/fleet';
+import { registerFleet, setFleetCheck } from './clusters/fleet';
 import { openSecured, test } from './fixtures';
 import { load, react, report } from './timing';
 
@@ -25,10 +25,10 @@ test('first paint', async ({ page }) => {
   await report('overview with its data', () => load(page, 'dc1/overview', 'connection refused'));
 });
 
-test('5,000 instances', async ({ page, estate }) => {
-  const remove = await registerFleet(estate, 5000);
+test('5,000 instances', async ({ page, clusters }) => {
+  const remove = await registerFleet(clusters, 5000);
   console.log(
-    `the catalog as JSON: ${((await estate.send('GET', '/v1/internal/ui/nodes')).length / 1e6).toFixed(1)} MB`,
+    `the catalog as JSON: ${((await clusters.send('GET', '/v1/internal/ui/nodes')).length / 1e6).toFixed(1)} MB`,
   );
   await report('overview', () => load(page, 'dc1/overview', 'connection refused'));
   await report('list of services', () => load(page, 'dc1/services', 'fleet'));
@@ -40,16 +40,16 @@ test('5,000 instances', async ({ page, estate }) => {
     react(page, () => page.locator('[type="search"]').fill(`fleet-300${n}`), `fleet-300${n}`),
   );
   await report('a failure right after another', (n) =>
-    react(page, () => estate.transact([setFleetCheck(n, 'critical')]), `${n + 1} critical`),
+    react(page, () => clusters.transact([setFleetCheck(n, 'critical')]), `${n + 1} critical`),
   );
   await remove();
 });
 
-test('172,000 instances of 2,000 services on 17,200 nodes', async ({ page, estate }) => {
+test('172,000 instances of 2,000 services on 17,200 nodes', async ({ page, clusters }) => {
   test.setTimeout(1_200_000);
-  const { secured } = estate;
+  const { secured } = clusters;
   await registerFleet(secured, 172_000, (n) => `app-${n % 2000}`);
-  await openSecured(page, estate, 'dc1/overview');
+  await openSecured(page, clusters, 'dc1/overview');
   const pages = [
     ['overview', 'app-0'],
     ['services', 'app-0'],

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from '@playwright/test';
-import { until } from './estate/Estate';
-import { binary } from './estate/setup';
+import { until } from './clusters/Clusters';
+import { binary } from './clusters/setup';
 import { expectAccessible } from './fixtures';
 import { button, card } from './locators';
 

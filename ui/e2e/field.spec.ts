@@ -1,8 +1,8 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { startNginx } from './estate/nginx';
-import { binary } from './estate/setup';
+import { startNginx } from './clusters/nginx';
+import { binary } from './clusters/setup';
 import { expect, test } from './fixtures';
 import { button, connection, link, row, submit } from './locators';
 
@@ -23,10 +23,10 @@ async function runCurl(page: Page, options = '') {
 let proxy: string;
 let stopNginx: () => Promise<void>;
 
-test.beforeAll(async ({ estate }) => {
+test.beforeAll(async ({ clusters }) => {
   const pass = (prefix: string, more = '') => `location ${prefix}/ {
-    proxy_pass ${estate.url}/; proxy_set_header X-Forwarded-Prefix ${prefix}; proxy_redirect / ${prefix}/; ${more} }`;
-  proxy = `${estate.agent('app-1').address}:8580`;
+    proxy_pass ${clusters.url}/; proxy_set_header X-Forwarded-Prefix ${prefix}; proxy_redirect / ${prefix}/; ${more} }`;
+  proxy = `${clusters.agent('app-1').address}:8580`;
   stopNginx = await startNginx(
     proxy,
     `location / { return 204; }
@@ -37,32 +37,32 @@ test.beforeAll(async ({ estate }) => {
   );
 });
 test.afterAll(() => stopNginx());
-test.afterEach(({ estate }) => estate.send('DELETE', '/v1/kv/field/?recurse'));
+test.afterEach(({ clusters }) => clusters.send('DELETE', '/v1/kv/field/?recurse'));
 
 // Also https://github.com/alibaba/nacos/issues/2019 and https://github.com/alibaba/nacos/issues/6960.
 test(
   'below a path of nginx with basic authentication, a value is followed and emptied, and keeps its flags',
   reports(1382, 1930, 7928, 8240, 10374, 13931, 930, 7105, 4138, 4336, 4360),
-  async ({ page, estate }) => {
-    await estate.put('/v1/kv/field/a', '');
+  async ({ page, clusters }) => {
+    await clusters.put('/v1/kv/field/a', '');
     await page.goto(`http://u:p@${proxy}/consul/ui/dc1/kv/field/a/edit`, { waitUntil: 'commit' });
     await expect(editor(page)).toBeVisible();
-    await estate.put('/v1/kv/field/a?flags=123', 'one\ntwo');
+    await clusters.put('/v1/kv/field/a?flags=123', 'one\ntwo');
     await expect(page.locator('.cm-line')).toHaveText(['one', 'two']);
     await editor(page).press('Control+a');
     await editor(page).press('Delete');
     await button(page, 'Review and save').click();
     await submit(page).click();
     await expect(page.getByRole('dialog')).toBeHidden();
-    expect(await estate.get('/v1/kv/field/a')).toMatchObject([{ Flags: 123, Value: null }]);
+    expect(await clusters.get('/v1/kv/field/a')).toMatchObject([{ Flags: 123, Value: null }]);
     expect(await runCurl(page, '-u u:p -i')).toMatch(/X-Consul-Index/i);
   },
 );
 
-test('a prefix that is no plain path, or that the proxy did not remove, is ignored', async ({ estate }) => {
+test('a prefix that is no plain path, or that the proxy did not remove, is ignored', async ({ clusters }) => {
   for (const prefix of ['//other.example', '/a"><i', '/..', 'a', '/ui']) {
-    const answer = await fetch(`${estate.url}/ui/`, { headers: { 'X-Forwarded-Prefix': prefix } });
-    expect(await answer.text()).toContain('<base href="/ui/"');
+    const response = await fetch(`${clusters.url}/ui/`, { headers: { 'X-Forwarded-Prefix': prefix } });
+    expect(await response.text()).toContain('<base href="/ui/"');
   }
 });
 
@@ -96,16 +96,16 @@ test('a remembered token is not sent below another prefix', async ({ page }) => 
 test(
   'keys with reported characters pass between the web UI and kv export and import',
   reports(2759, 4070, 5194, 11925, 22822, 22835),
-  async ({ page, estate }) => {
+  async ({ page, clusters }) => {
     const kv = (...words: [string, string]) =>
-      execFileSync(binary, ['kv', words[0], `-http-addr=${estate.url}`, words[1]], direct);
-    const clear = () => estate.send('DELETE', '/v1/kv/field/?recurse');
+      execFileSync(binary, ['kv', words[0], `-http-addr=${clusters.url}`, words[1]], direct);
+    const clear = () => clusters.send('DELETE', '/v1/kv/field/?recurse');
     const name = '#50% - a,$b@c:d%2Fe<&>配置';
-    await estate.putKeys([
+    await clusters.putKeys([
       [`field/${name}`, '值'],
       ['field/folder/', ''],
     ]);
-    await estate.put('/v1/kv/field/flags?flags=18446744073709551615', '\0');
+    await clusters.put('/v1/kv/field/flags?flags=18446744073709551615', '\0');
     const exported = kv('export', 'field/');
     await clear();
 
@@ -130,14 +130,14 @@ test(
 test(
   'a service counts instances and has each tag once, and an odd id has a link and a curl command',
   reports(4158, 4203, 4884, 5299, 10135),
-  async ({ page, estate }) => {
+  async ({ page, clusters }) => {
     const Node = 'field-1';
     const odd = '/a//"b\\c';
     for (const [ID, tag] of [
       [odd, 'active'],
       ['plain', 'standby'],
     ])
-      await estate.put('/v1/catalog/register', {
+      await clusters.put('/v1/catalog/register', {
         Node,
         Address: '10.9.9.9',
         Service: { ID, Service: 'field', Tags: [tag, 'both'] },
@@ -152,6 +152,6 @@ test(
     await page.reload();
     await expect(page.getByRole('main')).toContainText('active-2');
     expect(JSON.parse(await runCurl(page))).toMatchObject([{ Service: { ID: odd } }]);
-    await estate.put('/v1/catalog/deregister', { Node });
+    await clusters.put('/v1/catalog/deregister', { Node });
   },
 );

@@ -1,15 +1,15 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect, type Page } from '@playwright/test';
-import { Estate, managementSecret } from './estate/Estate';
+import { Clusters, managementSecret } from './clusters/Clusters';
 
 export { expect };
 
 /** Every test fails on an exception, a console error (which a violation of the CSP is) or a request to another host. */
-export const test = base.extend<{ estate: Estate }>({
+export const test = base.extend<{ clusters: Clusters }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies of a fixture from this pattern.
-  estate: ({}, use) => use(new Estate(JSON.parse(process.env.PRAETOR_ESTATE ?? '[]'))),
-  baseURL: ({ estate }, use) => use(`${estate.url}/ui/`),
-  context: async ({ context, estate }, use) => {
+  clusters: ({}, use) => use(new Clusters(JSON.parse(process.env.PRAETOR_CLUSTERS ?? '[]'))),
+  baseURL: ({ clusters }, use) => use(`${clusters.url}/ui/`),
+  context: async ({ context, clusters }, use) => {
     const faults: string[] = [];
     context.on('weberror', (error) => faults.push(String(error.error().stack)));
     context.on('console', (message) => {
@@ -26,7 +26,7 @@ export const test = base.extend<{ estate: Estate }>({
       if (
         hostname &&
         origin !== process.env.PRAETOR_ISSUER &&
-        !estate.agents.some((agent) => agent.address === hostname)
+        !clusters.agents.some((agent) => agent.address === hostname)
       )
         faults.push(`request to ${request.url()}`);
     });
@@ -36,9 +36,9 @@ export const test = base.extend<{ estate: Estate }>({
 });
 
 /** Opens a page of the agent that has access control, signed in with the secret unless it is empty. */
-export async function openSecured(page: Page, estate: Estate, path: string, secret = managementSecret) {
+export async function openSecured(page: Page, clusters: Clusters, path: string, secret = managementSecret) {
   if (secret) await page.addInitScript((value) => localStorage.setItem('praetor.token', value), secret);
-  await page.goto(`${estate.secured.url}/ui/${path}`);
+  await page.goto(`${clusters.secured.url}/ui/${path}`);
 }
 
 export async function expectLoaded(page: Page) {

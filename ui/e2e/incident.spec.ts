@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { buildAgentUrl, until } from './estate/Estate';
+import { buildAgentUrl, until } from './clusters/Clusters';
 import { expect, openSecured, test } from './fixtures';
 import { button, card, firstColumn, link, row, submit } from './locators';
 
@@ -18,14 +18,14 @@ async function act(page: Page, action: string, fields: Record<string, string> = 
   await expect(page.getByRole('dialog')).toHaveCount(0);
 }
 
-test('the first line names the service that is down, why and since when', async ({ page, estate }) => {
+test('the first line names the service that is down, why and since when', async ({ page, clusters }) => {
   const till = createServer((_, response) =>
     response.setHeader('Connection', 'close').end('\u001b[32m{"db":"up"}'),
   ).listen(0, '127.0.0.1');
   await once(till, 'listening');
   const { port } = till.address() as AddressInfo;
   const HTTP = `http://127.0.0.1:${port}/ready`;
-  await estate.put('/v1/agent/service/register', {
+  await clusters.put('/v1/agent/service/register', {
     Name: 'till',
     Address: '127.0.0.1',
     Port: port,
@@ -48,7 +48,7 @@ test('the first line names the service that is down, why and since when', async 
   await expect(firstColumn(page)).toHaveText(['till']);
   await expect(row(page, 'till')).toContainText('Down');
 
-  await estate.put('/v1/agent/service/deregister/till');
+  await clusters.put('/v1/agent/service/deregister/till');
   await link(page, 'Overview').press('Enter');
   const lost = lines.filter({ hasText: 'till lost its last instance' });
   await expect(lost).toContainText('was failing');
@@ -57,38 +57,41 @@ test('the first line names the service that is down, why and since when', async 
   await expect(lost).toHaveCount(0);
 });
 
-test('an external service is registered and weighted, and its node is removed', async ({ page, estate }) => {
+test('an external service is registered and weighted, and its node is removed', async ({ page, clusters }) => {
   await page.goto('dc1/services');
   await act(page, 'Register', { 'Service name': 'mail', Address: 'smtp.example.com', Port: '25', Tags: 'eu, tls' });
   await firstColumn(page).getByRole('link', { name: 'mail-' }).press('Enter');
   await act(page, 'Set weight', { 'While passing': '7' });
-  expect(await estate.get('/v1/catalog/service/mail')).toMatchObject([
+  expect(await clusters.get('/v1/catalog/service/mail')).toMatchObject([
     { Address: 'smtp.example.com', ServicePort: 25, ServiceTags: ['eu', 'tls'], ServiceWeights: { Passing: 7 } },
   ]);
   await link(page, 'external-smtp-example-com').press('Enter');
   await act(page, 'Remove node');
-  expect(await estate.get('/v1/catalog/service/mail')).toEqual([]);
+  expect(await clusters.get('/v1/catalog/service/mail')).toEqual([]);
 });
 
-test('the instances of a client agent are changed from the web UI of another datacenter', async ({ page, estate }) => {
-  await page.goto(`${buildAgentUrl(estate.agent('dr-1'))}/ui/dc1/services`);
+test('the instances of a client agent are changed from the web UI of another datacenter', async ({
+  page,
+  clusters,
+}) => {
+  await page.goto(`${buildAgentUrl(clusters.agent('dr-1'))}/ui/dc1/services`);
   await act(page, 'Register', { 'Service name': 'cart', Address: '127.0.0.1', Port: '1', Node: 'app-1' });
   const id = 'cart-127.0.0.1-1';
   await link(page, id).press('Enter');
   await act(page, 'Set weight', { 'While passing': '7' });
   await expect(card(page, 'Registration')).toContainText('7 when passing');
   await act(page, 'Start maintenance', { Reason: 'draining' });
-  expect(await estate.get('/v1/agent/checks')).toMatchObject({
+  expect(await clusters.get('/v1/agent/checks')).toMatchObject({
     [`service:${id}`]: { Type: 'tcp' },
     [`_service_maintenance:${id}`]: { Notes: 'draining' },
   });
   await act(page, 'Deregister');
-  expect(await estate.send('GET', '/v1/agent/services')).not.toContain(id);
+  expect(await clusters.send('GET', '/v1/agent/services')).not.toContain(id);
 });
 
 // Serf with the tags of Consul simulates an agent of Consul.
-test('for an agent of Consul the web UI gives the command', { tag: '@full' }, async ({ page, estate }) => {
-  const { address } = estate.agent('app-1');
+test('for an agent of Consul the web UI gives the command', { tag: '@full' }, async ({ page, clusters }) => {
+  const { address } = clusters.agent('app-1');
   const tags = ['role=node', 'dc=dc1', 'build=1.16.4:f8cda0a9', 'vsn=2', 'id=01d00000-0000-4000-8000-000000000001'];
   const rpc = `-rpc-addr=${address}:7373`;
   const serf = spawn(
@@ -109,7 +112,7 @@ test('for an agent of Consul the web UI gives the command', { tag: '@full' }, as
     await submit(page).press('Enter');
     await expect(page.getByRole('dialog')).toContainText('consul maint -enable');
     execFileSync('serf', ['leave', rpc]);
-    await until('old-1 has left', async () => (await estate.get('/v1/catalog/node/old-1')) === null);
+    await until('old-1 has left', async () => (await clusters.get('/v1/catalog/node/old-1')) === null);
   } finally {
     serf.kill('SIGKILL');
   }
@@ -118,9 +121,9 @@ test('for an agent of Consul the web UI gives the command', { tag: '@full' }, as
 test('a rule lists what it matches, a key who can read it, and a reader cannot edit', { tag: '@full' }, async ({
   page,
   context,
-  estate,
+  clusters,
 }) => {
-  const { secured } = estate;
+  const { secured } = clusters;
   await secured.putKeys([
     ['till/port', '80'],
     ['till-worker/password', 'secret'],
@@ -131,16 +134,16 @@ test('a rule lists what it matches, a key who can read it, and a reader cannot e
   const token = JSON.parse(
     await secured.put('/v1/acl/token', { Description: 'Cashiers', Policies: [{ ID: policy.ID }] }),
   );
-  await openSecured(page, estate, `dc1/acls/policies/${policy.ID}`);
+  await openSecured(page, clusters, `dc1/acls/policies/${policy.ID}`);
   await expect(card(page, 'Matching names')).toContainText('1 key outside the folder, such as till-worker/password');
 
-  await openSecured(page, estate, 'dc1/kv/till-worker/password/edit');
+  await openSecured(page, clusters, 'dc1/kv/till-worker/password/edit');
   await button(page, 'Check all tokens').press('Enter');
   await expect(card(page, 'Who can read')).toContainText('Cashiers');
   await expect(card(page, 'Who can read')).not.toContainText('Web deployments');
 
   const reader = await context.newPage();
-  await openSecured(reader, estate, 'dc1/kv/till/port/edit', token.SecretID);
+  await openSecured(reader, clusters, 'dc1/kv/till/port/edit', token.SecretID);
   await expect(reader.getByRole('textbox', { name: 'Value' })).not.toBeEditable();
   for (const target of [`acl/token/${token.AccessorID}`, `acl/policy/${policy.ID}`, 'kv/till?recurse'])
     await secured.send('DELETE', `/v1/${target}`);
@@ -157,10 +160,10 @@ test('a lock is found by its holder, and a key by its value', async ({ page }) =
 
 test('a long name is whole on a phone, and the Chinese words have one meaning', { tag: '@full' }, async ({
   page,
-  estate,
+  clusters,
 }) => {
   const name = 'checkout-notification-worker-eu-west';
-  await estate.put('/v1/agent/service/register', { Name: name, Meta: { team: 'alerts' } });
+  await clusters.put('/v1/agent/service/register', { Name: name, Meta: { team: 'alerts' } });
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('dc1/services?group=team');
   await expect(firstColumn(page).first()).toHaveText(name);

@@ -1,19 +1,19 @@
-import { webSecret } from './estate/secured';
+import { webSecret } from './clusters/secured';
 import { expect, openSecured, test } from './fixtures';
 import { button, card, link, submit } from './locators';
 
 test('the timeline says what changed before the page was opened, and a check says since when it fails', async ({
   page,
-  estate,
+  clusters,
 }) => {
-  const agent = `http://${estate.agent('app-1').address}:8500/v1/agent`;
+  const agent = `http://${clusters.agent('app-1').address}:8500/v1/agent`;
   // A real check, of a port on which nothing listens.
-  await estate.put(`${agent}/service/register`, {
+  await clusters.put(`${agent}/service/register`, {
     Name: 'ledger',
     Check: { TCP: '127.0.0.1:1', Interval: '1s', Status: 'warning' },
   });
-  await estate.put('/v1/kv/ledger', '1');
-  await estate.send('DELETE', '/v1/kv/ledger');
+  await clusters.put('/v1/kv/ledger', '1');
+  await clusters.send('DELETE', '/v1/kv/ledger');
 
   await page.goto('dc1/timeline');
   await page.getByLabel('Period').selectOption('Last 10 minutes');
@@ -25,7 +25,7 @@ test('the timeline says what changed before the page was opened, and a check say
 
   await events.filter({ hasText: 'Instance ledger' }).getByRole('link').press('Enter');
   await expect(page.getByText(/^since /).locator('time')).toHaveAttribute('datetime', time ?? '');
-  await estate.put(`${agent}/service/deregister/ledger`);
+  await clusters.put(`${agent}/service/deregister/ledger`);
   await button(page, 'History').press('Enter');
   await expect(events.filter({ hasText: 'Instance ledger' })).toContainText(['Deleted', 'Created']);
 
@@ -39,9 +39,9 @@ test('the timeline says what changed before the page was opened, and a check say
 
 test('a node that goes away with 80 records is one row, and a failing check names no token', async ({
   page,
-  estate,
+  clusters,
 }) => {
-  const { secured } = estate;
+  const { secured } = clusters;
   const Node = 'rack-9';
   const register = (n: number, Status: string) =>
     secured.put('/v1/catalog/register', {
@@ -54,7 +54,7 @@ test('a node that goes away with 80 records is one row, and a failing check name
   await register(0, 'critical');
   await secured.put('/v1/catalog/deregister', { Node });
 
-  await openSecured(page, estate, 'dc1/timeline');
+  await openSecured(page, clusters, 'dc1/timeline');
   const rows = card(page, 'Events').getByRole('listitem').filter({ hasText: Node });
   await expect(rows.first()).toContainText(/DeletedNode rack-9.*and 36 more\. 80 related events.*by /);
   await expect(rows.nth(1)).toHaveText(/CriticalCheck shelf-0 · shelf-0 · rack-9$/);
@@ -62,10 +62,10 @@ test('a node that goes away with 80 records is one row, and a failing check name
   await expect(rows.filter({ hasText: 'Deleted' })).toHaveCount(81);
 });
 
-test("another's edit of a key is found, undone and purged", async ({ page, estate }) => {
+test("another's edit of a key is found, undone and purged", async ({ page, clusters }) => {
   const key = '/v1/kv/web/pool';
-  await estate.secured.send('PUT', `${key}?flags=18446744073709551615`, 'size = 40');
-  await openSecured(page, estate, 'dc1/kv/web/pool/edit');
+  await clusters.secured.send('PUT', `${key}?flags=18446744073709551615`, 'size = 40');
+  await openSecured(page, clusters, 'dc1/kv/web/pool/edit');
   await button(page, 'History').press('Enter');
   await expect(card(page, 'Events')).toContainText('not kept');
   await button(page, 'Old values').click();
@@ -73,7 +73,11 @@ test("another's edit of a key is found, undone and purged", async ({ page, estat
   await submit(page).click();
   await expect(button(page, 'Purge')).toBeVisible();
 
-  await fetch(estate.secured.url + key, { method: 'PUT', body: 'size = 4', headers: { 'X-Consul-Token': webSecret } });
+  await fetch(clusters.secured.url + key, {
+    method: 'PUT',
+    body: 'size = 4',
+    headers: { 'X-Consul-Token': webSecret },
+  });
   await expect(card(page, 'Events')).toContainText('by Web deployments');
   await button(page, 'Show change').click();
   await expect(page.locator('dialog del')).toHaveText('size = 40');
@@ -81,7 +85,7 @@ test("another's edit of a key is found, undone and purged", async ({ page, estat
   await expect(page.locator('dialog ins')).toHaveText('size = 40');
   await submit(page).click();
   await expect(button(page, 'Show change')).toHaveCount(2);
-  expect(await estate.secured.send('GET', key)).toContain(
+  expect(await clusters.secured.send('GET', key)).toContain(
     `"Flags":18446744073709551615,"Value":"${btoa('size = 40')}"`,
   );
 
@@ -89,17 +93,17 @@ test("another's edit of a key is found, undone and purged", async ({ page, estat
   await submit(page).click();
   await expect(card(page, 'Events')).toContainText('Purged');
   await expect(button(page, 'Show change')).toHaveCount(0);
-  await estate.secured.send('DELETE', key);
-  await estate.secured.put('/v1/praetor/journal/prefixes', { Except: ['vault/'] });
+  await clusters.secured.send('DELETE', key);
+  await clusters.secured.put('/v1/praetor/journal/prefixes', { Except: ['vault/'] });
 });
 
 test.describe('in Chinese', () => {
   test.use({ locale: 'zh-CN' });
 
-  test('an intention is restored', async ({ page, estate }) => {
+  test('an intention is restored', async ({ page, clusters }) => {
     const entry = '/v1/config/service-intentions/archive';
     for (const Action of ['allow', 'deny'])
-      await estate.put('/v1/config', {
+      await clusters.put('/v1/config', {
         Kind: 'service-intentions',
         Name: 'archive',
         Sources: [{ Name: 'web', Action }],
@@ -111,7 +115,7 @@ test.describe('in Chinese', () => {
     await expect(page.locator('dialog ins')).toContainText('allow');
     await submit(page).click();
     await expect(button(page, '查看变更')).toHaveCount(3);
-    expect(await estate.get(entry)).toMatchObject({ Sources: [{ Action: 'allow' }] });
-    await estate.send('DELETE', entry);
+    expect(await clusters.get(entry)).toMatchObject({ Sources: [{ Action: 'allow' }] });
+    await clusters.send('DELETE', entry);
   });
 });

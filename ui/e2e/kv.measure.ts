@@ -1,13 +1,13 @@
-import { buildAgentUrl } from './estate/Estate';
+import { buildAgentUrl } from './clusters/Clusters';
 import { test } from './fixtures';
 import { load, react, report } from './timing';
 
 // All keys are in one folder, which gives the most rows. The store of dc2 has no others.
-test('100,000 keys', async ({ page, estate }) => {
-  const agent = buildAgentUrl(estate.agent('dr-1'));
+test('100,000 keys', async ({ page, clusters }) => {
+  const agent = buildAgentUrl(clusters.agent('dr-1'));
   const formatName = (n: number) => `setting-${String(n).padStart(6, '0')}`;
   for (let start = 0; start < 100_000; start += 125)
-    await estate.put(
+    await clusters.put(
       `${agent}/v1/txn`,
       Array.from({ length: 125 }, (_, n) => ({ KV: { Verb: 'set', Key: `large/${formatName(start + n)}` } })),
     );
@@ -28,5 +28,5 @@ test('100,000 keys', async ({ page, estate }) => {
   await report('search', (n) =>
     react(page, () => page.locator('[type="search"]').fill(`9000${n}`), formatName(90_000 + n)),
   );
-  await estate.send('DELETE', `${agent}/v1/kv/large/?recurse`);
+  await clusters.send('DELETE', `${agent}/v1/kv/large/?recurse`);
 });

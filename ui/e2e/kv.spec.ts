@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import type { Estate } from './estate/Estate';
+import type { Clusters } from './clusters/Clusters';
 import { expect, expectAccessible, test } from './fixtures';
 
 const flagsMax = '18446744073709551615';
@@ -41,16 +41,16 @@ const choose = (page: Page, buffer: Buffer) =>
   page.locator('[type="file"]').setInputFiles({ name: 'file', mimeType: 'text/plain', buffer });
 
 /** The keys of these tests, with one character for each byte of a value. */
-async function stored(estate: Estate): Promise<Record<string, string>> {
-  const { Results } = JSON.parse(await estate.put('/v1/txn', [{ KV: { Verb: 'get-tree', Key: 't/' } }]));
+async function stored(clusters: Clusters): Promise<Record<string, string>> {
+  const { Results } = JSON.parse(await clusters.put('/v1/txn', [{ KV: { Verb: 'get-tree', Key: 't/' } }]));
   return Object.fromEntries(
     (Results ?? []).map(({ KV }: { KV: { Key: string; Value?: string } }) => [KV.Key, atob(KV.Value ?? '')]),
   );
 }
 
-test.afterEach(({ estate }) => estate.send('DELETE', '/v1/kv/t/?recurse'));
+test.afterEach(({ clusters }) => clusters.send('DELETE', '/v1/kv/t/?recurse'));
 
-test('a key is created, validated, saved after a diff, and restored', async ({ page, estate }) => {
+test('a key is created, validated, saved after a diff, and restored', async ({ page, clusters }) => {
   await page.goto('dc1/kv/t/');
   await page.getByRole('link', { name: 'New key' }).click();
   await page.getByRole('textbox', { name: 'Key' }).fill('t/app.json');
@@ -68,14 +68,14 @@ test('a key is created, validated, saved after a diff, and restored', async ({ p
   await expect(page.locator('del, ins')).toHaveText(['{"n": 1}', '{"n": 2}']);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toBeHidden();
-  expect(await stored(estate)).toEqual({ 't/app.json': '{"n": 2}' });
+  expect(await stored(clusters)).toEqual({ 't/app.json': '{"n": 2}' });
   await undo(page);
   await expect(editor(page)).toHaveText('{"n": 1}');
 });
 
-test('a TTL is set, survives an edit, and is removed only on request', async ({ page, estate }) => {
-  const readExpiry = async () => (await estate.get<{ ExpiresAt?: string }[]>('/v1/kv/t/k'))[0]?.ExpiresAt;
-  await estate.putKeys([['t/k', 'first']]);
+test('a TTL is set, survives an edit, and is removed only on request', async ({ page, clusters }) => {
+  const readExpiry = async () => (await clusters.get<{ ExpiresAt?: string }[]>('/v1/kv/t/k'))[0]?.ExpiresAt;
+  await clusters.putKeys([['t/k', 'first']]);
   await page.goto('dc1/kv/t/k/edit');
   await page.getByRole('textbox', { name: 'TTL' }).fill('1h');
   await save(page);
@@ -92,8 +92,8 @@ test('a TTL is set, survives an edit, and is removed only on request', async ({ 
   expect(await readExpiry()).toBe(expiry);
 });
 
-test('of two people who edit one key, neither overwrites the other unseen', async ({ page, context, estate }) => {
-  await estate.putKeys([['t/k', 'first']]);
+test('of two people who edit one key, neither overwrites the other unseen', async ({ page, context, clusters }) => {
+  await clusters.putKeys([['t/k', 'first']]);
   const other = await context.newPage();
   for (const person of [page, other]) await person.goto('dc1/kv/t/k/edit');
   await type(page, 'mine');
@@ -106,7 +106,7 @@ test('of two people who edit one key, neither overwrites the other unseen', asyn
   await expect(page.locator('del, ins')).toHaveText(['first', 'theirs', 'theirs', 'mine']);
   await expect(page.getByRole('button', { name: 'Overwrite with mine' })).not.toBeFocused();
   await expectAccessible(page);
-  await estate.putKeys([['t/k', 'third']]);
+  await clusters.putKeys([['t/k', 'third']]);
   await press(page, 'Overwrite with mine');
   await expect(page.locator('del, ins')).toHaveText(['first', 'third', 'third', 'mine']);
   await confirm(page, 'Overwrite with mine');
@@ -114,23 +114,23 @@ test('of two people who edit one key, neither overwrites the other unseen', asyn
 
   await press(other, 'Undo');
   await expect(other.getByText('their change was kept')).toBeVisible();
-  expect(await stored(estate)).toEqual({ 't/k': 'mine' });
+  expect(await stored(clusters)).toEqual({ 't/k': 'mine' });
 });
 
-test('a new key does not replace one that exists, and leaving an edit asks first', async ({ page, estate }) => {
-  await estate.putKeys([['t/k', 'there']]);
+test('a new key does not replace one that exists, and leaving an edit asks first', async ({ page, clusters }) => {
+  await clusters.putKeys([['t/k', 'there']]);
   await page.goto('dc1/kv/t/create');
   await page.getByRole('textbox', { name: 'Key' }).fill('t/k');
   await type(page, 'new');
-  await Promise.all([page.waitForEvent('dialog').then((question) => question.dismiss()), row(page, 't/k').click()]);
+  await Promise.all([page.waitForEvent('dialog').then((dialog) => dialog.dismiss()), row(page, 't/k').click()]);
   await press(page, 'Review and save');
   await press(page, 'Save');
   await confirm(page, 'Discard mine');
   await expect(editor(page)).toHaveText('there');
 });
 
-test('a changed value is read again when its first read fails', async ({ page, estate }) => {
-  await estate.put('/v1/kv/t/a', 'old');
+test('a changed value is read again when its first read fails', async ({ page, clusters }) => {
+  await clusters.put('/v1/kv/t/a', 'old');
   let hasFailed = false;
   await page.route(/\/v1\/kv\/t\/a\?dc=dc1$/, async (route) => {
     const response = await route.fetch();
@@ -140,15 +140,15 @@ test('a changed value is read again when its first read fails', async ({ page, e
   });
   await page.goto('dc1/kv/t/a/edit');
   await expect(editor(page)).toHaveText('old');
-  await estate.put('/v1/kv/t/a', 'new');
+  await clusters.put('/v1/kv/t/a', 'new');
   await expect(editor(page)).toHaveText('new');
   expect(hasFailed).toBe(true);
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-test('keys with odd names are opened, reloaded and saved with their line ends', async ({ page, estate }) => {
+test('keys with odd names are opened, reloaded and saved with their line ends', async ({ page, clusters }) => {
   const values = { 't//a': 'a\r\nb', 't/../a': 'a\rb\n\r\n', 't/键 ?#%2F+/edit': 'a' };
-  await estate.putKeys(Object.entries(values));
+  await clusters.putKeys(Object.entries(values));
   await page.goto('dc1/kv');
   for (const [key, value] of Object.entries(values)) {
     await page.getByRole('searchbox').fill(key);
@@ -158,13 +158,13 @@ test('keys with odd names are opened, reloaded and saved with their line ends', 
     await editor(page).press('Control+End');
     await page.keyboard.type('!');
     await save(page);
-    expect((await stored(estate))[key]).toBe(`${value}!`);
+    expect((await stored(clusters))[key]).toBe(`${value}!`);
   }
 });
 
-test('a binary value too large for a transaction keeps its bytes and flags', async ({ page, estate }) => {
+test('a binary value too large for a transaction keeps its bytes and flags', async ({ page, clusters }) => {
   const bytes = Buffer.alloc(500_000, 'ff00c3', 'hex');
-  await estate.put(`/v1/kv/t/a?flags=${flagsMax}`, 'text');
+  await clusters.put(`/v1/kv/t/a?flags=${flagsMax}`, 'text');
   await page.goto('dc1/kv/t/a/edit');
   await choose(page, bytes);
   await save(page);
@@ -174,36 +174,36 @@ test('a binary value too large for a transaction keeps its bytes and flags', asy
   await expect(page.locator('h1')).toHaveText('b');
   await expect(page.getByLabel('Flags')).toHaveValue(flagsMax);
   expect((await downloaded(page, 'Download the value')).equals(bytes)).toBe(true);
-  expect(Object.keys(await stored(estate))).toEqual(['t/b']);
+  expect(Object.keys(await stored(clusters))).toEqual(['t/b']);
 });
 
-test('a value too large for a transaction does not overwrite a change', async ({ page, estate }) => {
-  await estate.put('/v1/kv/t/k', 'first');
+test('a value too large for a transaction does not overwrite a change', async ({ page, clusters }) => {
+  await clusters.put('/v1/kv/t/k', 'first');
   await page.goto('dc1/kv/t/k/edit');
   await choose(page, Buffer.alloc(500_000, 0xff));
   await press(page, 'Review and save');
-  await estate.put('/v1/kv/t/k', 'theirs');
+  await clusters.put('/v1/kv/t/k', 'theirs');
   await press(page, 'Save');
   await expect(page.getByRole('button', { name: 'Overwrite with mine' })).toBeVisible();
-  expect(await stored(estate)).toEqual({ 't/k': 'theirs' });
+  expect(await stored(clusters)).toEqual({ 't/k': 'theirs' });
 });
 
-test('deleting a folder counts its keys, spares a later one, and is undone', async ({ page, estate }) => {
-  await estate.putKeys([...numbered(150), ['t/ab', 'beside']]);
-  const before = await stored(estate);
+test('deleting a folder counts its keys, spares a later one, and is undone', async ({ page, clusters }) => {
+  await clusters.putKeys([...numbered(150), ['t/ab', 'beside']]);
+  const before = await stored(clusters);
   await page.goto('dc1/kv/t/a/');
   await press(page, 'Delete');
   await page.getByLabel('Type “150” to confirm').fill('150');
-  await estate.putKeys([['t/a/later', 'x']]);
+  await clusters.putKeys([['t/a/later', 'x']]);
   await confirm(page, 'Delete 150 keys');
-  expect(await stored(estate)).toEqual({ 't/ab': 'beside', 't/a/later': 'x' });
+  expect(await stored(clusters)).toEqual({ 't/ab': 'beside', 't/a/later': 'x' });
   await undo(page);
-  expect(await stored(estate)).toEqual({ ...before, 't/a/later': 'x' });
+  expect(await stored(clusters)).toEqual({ ...before, 't/a/later': 'x' });
 });
 
-test('a move that is stopped or meets a change loses nothing, continues, and is undone', async ({ page, estate }) => {
-  await estate.putKeys(numbered(100));
-  const before = await stored(estate);
+test('a move that is stopped or meets a change loses nothing, continues, and is undone', async ({ page, clusters }) => {
+  await clusters.putKeys(numbered(100));
+  const before = await stored(clusters);
   await page.goto('dc1/kv/t/a/');
   await press(page, 'Move');
   await page.getByLabel('Destination').fill('t/b');
@@ -214,20 +214,20 @@ test('a move that is stopped or meets a change loses nothing, continues, and is 
   });
   await press(page, 'Move 100 keys');
   await expect(page.getByText('Stopped after 42 of 100 keys')).toBeVisible();
-  expect(Object.values(await stored(estate)).sort()).toEqual(Object.values(before).sort());
+  expect(Object.values(await stored(clusters)).sort()).toEqual(Object.values(before).sort());
 
   await expect(page.getByRole('button', { name: 'Move 58 keys' })).toBeEnabled();
-  await estate.putKeys([['t/a/1099', 'changed']]);
+  await clusters.putKeys([['t/a/1099', 'changed']]);
   await press(page, 'Move 58 keys');
   await expect(page.getByText('their change was kept')).toBeVisible();
   await confirm(page, 'Move 16 keys');
-  expect(await estate.get('/v1/kv/t/?keys&separator=/')).toEqual(['t/b/']);
+  expect(await clusters.get('/v1/kv/t/?keys&separator=/')).toEqual(['t/b/']);
   await undo(page);
-  expect(await stored(estate)).toEqual({ ...before, 't/a/1099': 'changed' });
+  expect(await stored(clusters)).toEqual({ ...before, 't/a/1099': 'changed' });
 });
 
-test('rows selected with the keyboard are copied, over existing keys only if asked', async ({ page, estate }) => {
-  await estate.putKeys([...numbered(3), ['t/b/1001', 'old']]);
+test('rows selected with the keyboard are copied, over existing keys only if asked', async ({ page, clusters }) => {
+  await clusters.putKeys([...numbered(3), ['t/b/1001', 'old']]);
   await page.goto('dc1/kv/t/');
   await expect(row(page, 't/a/')).toBeVisible();
   for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight', 'Space', 'Shift+ArrowDown'])
@@ -238,10 +238,10 @@ test('rows selected with the keyboard are copied, over existing keys only if ask
   await page.getByLabel('Replace 1 key').check();
   await expectAccessible(page);
   await confirm(page, 'Copy 2 keys');
-  expect(await stored(estate)).toEqual({ ...Object.fromEntries(numbered(3)), 't/b/1000': '0', 't/b/1001': '1' });
+  expect(await stored(clusters)).toEqual({ ...Object.fromEntries(numbered(3)), 't/b/1000': '0', 't/b/1001': '1' });
 });
 
-test('an import is exported again byte for byte', async ({ page, estate }) => {
+test('an import is exported again byte for byte', async ({ page, clusters }) => {
   const file = `[\n\t{\n\t\t"key": "t/a",\n\t\t"flags": ${flagsMax},\n\t\t"value": "/wA="\n\t}\n]\n`;
   await page.goto('dc1/kv/t/');
   await press(page, 'Import');
@@ -250,13 +250,13 @@ test('an import is exported again byte for byte', async ({ page, estate }) => {
   await choose(page, Buffer.from(file));
   await expectAccessible(page);
   await confirm(page, 'Import 1 key');
-  expect(await stored(estate)).toEqual({ 't/a': '\xff\0' });
+  expect(await stored(clusters)).toEqual({ 't/a': '\xff\0' });
   expect(String(await downloaded(page, 'Export'))).toBe(file);
 });
 
-test('a locked key shows its session, which can be invalidated', async ({ page, estate }) => {
-  const { ID } = JSON.parse(await estate.put('/v1/session/create', { Name: 'holder', NodeChecks: [] }));
-  await estate.put(`/v1/kv/t/lock?acquire=${ID}`, 'x');
+test('a locked key shows its session, which can be invalidated', async ({ page, clusters }) => {
+  const { ID } = JSON.parse(await clusters.put('/v1/session/create', { Name: 'holder', NodeChecks: [] }));
+  await clusters.put(`/v1/kv/t/lock?acquire=${ID}`, 'x');
   await page.goto('dc1/kv/t/lock/edit');
   await press(page, 'Invalidate session');
   await expect(page.getByRole('dialog')).toContainText('holder');
@@ -288,8 +288,8 @@ async function cutNextWrite(page: Page, when: 'before' | 'after') {
   });
 }
 
-test('a deletion and its undo continue after lost responses, and no key is lost', async ({ page, estate }) => {
-  await estate.putKeys(numbered(150));
+test('a deletion and its undo continue after lost responses, and no key is lost', async ({ page, clusters }) => {
+  await clusters.putKeys(numbered(150));
   await page.goto('dc1/kv/t/a/');
   await press(page, 'Delete');
   await page.getByLabel('Type “150” to confirm').fill('150');
@@ -301,11 +301,11 @@ test('a deletion and its undo continue after lost responses, and no key is lost'
   await press(page, 'Undo');
   await expect(page.getByText('Failed to fetch')).toBeVisible();
   await undo(page);
-  expect(await stored(estate)).toEqual(Object.fromEntries(numbered(150)));
+  expect(await stored(clusters)).toEqual(Object.fromEntries(numbered(150)));
 });
 
-test('a move that was repeated after a lost request is undone once', async ({ page, estate }) => {
-  await estate.putKeys(numbered(2));
+test('a move that was repeated after a lost request is undone once', async ({ page, clusters }) => {
+  await clusters.putKeys(numbered(2));
   await page.goto('dc1/kv/t/a/');
   await press(page, 'Move');
   await page.getByLabel('Destination').fill('t/b');
@@ -315,11 +315,11 @@ test('a move that was repeated after a lost request is undone once', async ({ pa
   await confirm(page, 'Move 2 keys');
   await expect(page.getByText('Moved 2 keys')).toBeVisible();
   await undo(page);
-  expect(await stored(estate)).toEqual(Object.fromEntries(numbered(2)));
+  expect(await stored(clusters)).toEqual(Object.fromEntries(numbered(2)));
 });
 
-test('an edit stays through a new token and a lost response, and is undone', async ({ page, estate }) => {
-  await estate.putKeys([['t/k', 'old']]);
+test('an edit stays through a new token and a lost response, and is undone', async ({ page, clusters }) => {
+  await clusters.putKeys([['t/k', 'old']]);
   await page.goto('dc1/kv/t/k/edit');
   await type(page, 'new');
   await page.getByRole('button', { name: 'token' }).click();
@@ -334,24 +334,24 @@ test('an edit stays through a new token and a lost response, and is undone', asy
   await expect(page.getByText('Failed to fetch')).toBeVisible();
   await confirm(page, 'Save');
   await undo(page);
-  expect(await stored(estate)).toEqual({ 't/k': 'old' });
+  expect(await stored(clusters)).toEqual({ 't/k': 'old' });
 });
 
-test('the move of a large value that has changed leaves its destination alone', async ({ page, estate }) => {
-  await estate.put('/v1/kv/t/a/k', 'x'.repeat(500_000));
-  await estate.put('/v1/kv/t/b/k', 'kept');
+test('the move of a large value that has changed leaves its destination alone', async ({ page, clusters }) => {
+  await clusters.put('/v1/kv/t/a/k', 'x'.repeat(500_000));
+  await clusters.put('/v1/kv/t/b/k', 'kept');
   await page.goto('dc1/kv/t/a/');
   await press(page, 'Move');
   await page.getByLabel('Destination').fill('t/b');
   await page.getByLabel('Replace 1 key').check();
-  await estate.put('/v1/kv/t/a/k', 'changed');
+  await clusters.put('/v1/kv/t/a/k', 'changed');
   await press(page, 'Move 1 key');
   await expect(page.getByText('their change was kept')).toBeVisible();
-  expect((await stored(estate))['t/b/k']?.slice(0, 10)).toBe('kept');
+  expect((await stored(clusters))['t/b/k']?.slice(0, 10)).toBe('kept');
 });
 
-test('Escape does not hide how running work ends', async ({ page, estate }) => {
-  await estate.putKeys(numbered(1));
+test('Escape does not hide how running work ends', async ({ page, clusters }) => {
+  await clusters.putKeys(numbered(1));
   await page.goto('dc1/kv/t/a/');
   await page.route('**/v1/txn*', async (route) => {
     for (let count = 0; count < 3; count++) await page.keyboard.press('Escape');
@@ -362,16 +362,16 @@ test('Escape does not hide how running work ends', async ({ page, estate }) => {
   await expect(page.getByText('Failed to fetch')).toBeVisible();
 });
 
-test('a deep name and a long YAML value are shown within limits', async ({ page, estate }) => {
+test('a deep name and a long YAML value are shown within limits', async ({ page, clusters }) => {
   const key = `t/${'z/'.repeat(100)}k.yaml`;
-  await estate.putKeys([[key, 'a: 1\n'.repeat(14_000)]]);
+  await clusters.putKeys([[key, 'a: 1\n'.repeat(14_000)]]);
   await page.goto(`dc1/kv/${key}/edit`);
   await expect(page.getByText('without a syntax check')).toBeVisible();
   await expect(page.locator('.crumbs a')).toHaveCount(33);
 });
 
-test('an export says that it cannot hold a name', async ({ page, estate }) => {
-  await estate.put('/v1/kv/t/%ff', 'x');
+test('an export says that it cannot hold a name', async ({ page, clusters }) => {
+  await clusters.put('/v1/kv/t/%ff', 'x');
   await page.goto('dc1/kv/t/');
   await press(page, 'Export');
   await expect(page.getByRole('log')).toContainText('wrong name for 1 key');

@@ -1,9 +1,9 @@
 import type { Request } from '@playwright/test';
-import { registerFleet, setFleetCheck } from './estate/fleet';
+import { registerFleet, setFleetCheck } from './clusters/fleet';
 import { expect, test } from './fixtures';
 import { card, connection, firstColumn, link, row } from './locators';
 
-test('a check that fails shows in two open pages', async ({ page, context, estate }) => {
+test('a check that fails shows in two open pages', async ({ page, context, clusters }) => {
   const overview = await context.newPage();
   await overview.goto('dc1/overview');
   await expect(card(overview, 'Recent changes')).toBeVisible();
@@ -11,11 +11,11 @@ test('a check that fails shows in two open pages', async ({ page, context, estat
   await page.getByRole('searchbox').fill('canary');
   await expect(row(page, 'web-4')).toContainText('Passing');
 
-  await estate.put('/v1/agent/check/fail/service:web-4?note=out+of+memory');
+  await clusters.put('/v1/agent/check/fail/service:web-4?note=out+of+memory');
   await expect(row(page, 'web-4')).toContainText(/Critical.*out of memory/);
   await expect(card(overview, 'Needs attention')).toContainText('out of memory');
 
-  await estate.put('/v1/agent/check/pass/service:web-4');
+  await clusters.put('/v1/agent/check/pass/service:web-4');
   await expect(card(page, 'Health')).toContainText('4 passing');
   await expect(page.getByRole('searchbox')).toBeFocused();
 });
@@ -57,9 +57,9 @@ test('a page that was left and a hidden tab hold no blocking query', async ({ pa
 
 test("a long list renders few rows, and keeps the reader's place through an update and the Back button", async ({
   page,
-  estate,
+  clusters,
 }) => {
-  const remove = await registerFleet(estate, 500);
+  const remove = await registerFleet(clusters, 500);
   await page.goto('dc1/services/fleet');
   await expect(page.getByText('500 passing')).toBeVisible();
   expect(await firstColumn(page).count()).toBeLessThan(100);
@@ -69,7 +69,7 @@ test("a long list renders few rows, and keeps the reader's place through an upda
   const before = await place.boundingBox();
 
   // These instances move from below the window to above it.
-  await estate.transact([497, 498, 499].map((n) => setFleetCheck(n, 'critical')));
+  await clusters.transact([497, 498, 499].map((n) => setFleetCheck(n, 'critical')));
   await expect(page.getByText('3 critical')).toBeVisible();
   await expect.poll(() => place.boundingBox()).toEqual(before);
 

@@ -1,10 +1,10 @@
 import { expect, test } from './fixtures';
 import { button, card, link } from './locators';
 
-test("a client agent's web UI shows the leader's load, and its own live log", async ({ page, estate }) => {
+test("a client agent's web UI shows the leader's load, and its own live log", async ({ page, clusters }) => {
   const samples = async () =>
-    (await estate.get<{ Samples: Record<string, number>[] }>('/v1/praetor/load/leader')).Samples;
-  await estate.send('DELETE', '/v1/kv/load');
+    (await clusters.get<{ Samples: Record<string, number>[] }>('/v1/praetor/load/leader')).Samples;
+  await clusters.send('DELETE', '/v1/kv/load');
   for (const figure of ['RpcRequests', 'CommitMilliseconds'])
     await expect.poll(async () => (await samples()).some((sample) => sample[figure])).toBe(true);
   await page.goto('dc1/load');
@@ -16,14 +16,14 @@ test("a client agent's web UI shows the leader's load, and its own live log", as
   const subscribed = page.waitForResponse(/loglevel=debug/);
   await page.getByLabel('Level').selectOption('debug');
   await subscribed;
-  await estate.get('/v1/catalog/service/only-in-the-log');
+  await clusters.get('/v1/catalog/service/only-in-the-log');
   await expect(card(page, 'Log of app-1')).toContainText('only-in-the-log');
 });
 
-test('a key and a service name the clients that ask for them', async ({ page, estate }) => {
+test('a key and a service name the clients that ask for them', async ({ page, clusters }) => {
   const headers = { 'User-Agent': 'billing/2.1' };
-  await fetch(`${estate.url}/v1/kv/config/?recurse&index=1`, { headers });
-  await fetch(`${estate.url}/v1/health/service/payments`, { headers });
+  await fetch(`${clusters.url}/v1/kv/config/?recurse&index=1`, { headers });
+  await fetch(`${clusters.url}/v1/health/service/payments`, { headers });
 
   await page.goto('dc1/kv/config/web/settings.json/edit');
   await button(page, 'Who reads this key').press('Enter');

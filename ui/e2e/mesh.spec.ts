@@ -1,15 +1,15 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { buildAgentUrl, until } from './estate/Estate';
-import { callApi, withTraffic } from './estate/mesh';
-import { binary } from './estate/setup';
+import { buildAgentUrl, until } from './clusters/Clusters';
+import { callApi, withTraffic } from './clusters/mesh';
+import { binary } from './clusters/setup';
 import { expect, test } from './fixtures';
 import { button, card, link, row, submit } from './locators';
 
-test.use({ baseURL: ({ estate }, use) => use(`${estate.mesh.url}/ui/dc1/mesh/`) });
+test.use({ baseURL: ({ clusters }, use) => use(`${clusters.mesh.url}/ui/dc1/mesh/`) });
 
-test.beforeEach(({ estate }) => until('web reaches api', async () => (await callApi(estate.mesh)) === 'v1'));
+test.beforeEach(({ clusters }) => until('web reaches api', async () => (await callApi(clusters.mesh)) === 'v1'));
 
-test('find why a call is denied, and allow it', async ({ page, estate: { mesh } }) => {
+test('find why a call is denied, and allow it', async ({ page, clusters: { mesh } }) => {
   await page.goto('intentions');
   await row(page, 'web → api').getByRole('button', { name: 'Delete' }).click();
   await submit(page).click();
@@ -32,7 +32,7 @@ test('find why a call is denied, and allow it', async ({ page, estate: { mesh } 
   await until('allowed calls are observed', async () => (await callApi(mesh)) === 'v1' && (await verdict.isVisible()));
 });
 
-test('see the traffic that a deny would reject', ({ page, estate: { mesh } }) =>
+test('see the traffic that a deny would reject', ({ page, clusters: { mesh } }) =>
   withTraffic(mesh, '/', async () => {
     await page.goto('intentions');
     await row(page, 'web → api').getByRole('button', { name: 'Edit' }).click();
@@ -41,7 +41,7 @@ test('see the traffic that a deny would reject', ({ page, estate: { mesh } }) =>
     await expect(row(page, 'web → api')).toContainText(/Allowed[\d,]+\d{4}-\d\d-\d\d/);
   }));
 
-test('follow failures, denials and the end of traffic', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+test('follow failures, denials and the end of traffic', { tag: '@full' }, async ({ page, clusters: { mesh } }) => {
   const edge = page.locator('.mesh-graph g', { hasText: '/s' });
   await page.goto('topology');
   await withTraffic(mesh, '/broken', async () => {
@@ -74,7 +74,7 @@ test('follow failures, denials and the end of traffic', { tag: '@full' }, async 
   await mesh.put('/v1/connect/intentions/exact?source=web&destination=api', { Action: 'allow' });
 });
 
-test('see where requests go, and a route that none reaches', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+test('see where requests go, and a route that none reaches', { tag: '@full' }, async ({ page, clusters: { mesh } }) => {
   const route = (PathPrefix: string, ServiceSubset: string) => ({
     Match: { HTTP: { PathPrefix } },
     Destination: { ServiceSubset },
@@ -93,7 +93,7 @@ test('see where requests go, and a route that none reaches', { tag: '@full' }, a
   await mesh.send('DELETE', '/v1/config/service-router/api');
 });
 
-test('shift a canary, and see that a subset is empty', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+test('shift a canary, and see that a subset is empty', { tag: '@full' }, async ({ page, clusters: { mesh } }) => {
   async function shift(subset: string, percent: string) {
     await page.getByLabel(`Percent for ${subset}.api`).fill(percent);
     await button(page, 'Review').press('Enter');
@@ -121,7 +121,7 @@ test('shift a canary, and see that a subset is empty', { tag: '@full' }, async (
 
 test('a canary receives the share that was asked for, and an overlap is shown before saving', async ({
   page,
-  estate: { mesh },
+  clusters: { mesh },
 }) => {
   const resolver = await mesh.get<object>('/v1/config/service-resolver/api');
   const shares = card(page, 'Share of each instance').getByRole('listitem');
@@ -244,7 +244,7 @@ test('a sidecar with a certificate of another key is not up to date', async ({ p
 });
 
 // Agents spread their renewals over half a minute.
-test('follow a rotation, and find the proxy that is behind', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+test('follow a rotation, and find the proxy that is behind', { tag: '@full' }, async ({ page, clusters: { mesh } }) => {
   const webProxy = Number(process.env.PRAETOR_WEB_PROXY);
   await page.goto(`${buildAgentUrl(mesh.agent('mesh-2'))}/ui/dc1/mesh/certificates`);
   await expect(card(page, 'Rotation')).toContainText('3 of 3 sidecars');
@@ -261,7 +261,7 @@ test('follow a rotation, and find the proxy that is behind', { tag: '@full' }, a
   await until('web reaches api', async () => (await callApi(mesh)) === 'v1');
 });
 
-test('rotate the root certificate with one command', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+test('rotate the root certificate with one command', { tag: '@full' }, async ({ page, clusters: { mesh } }) => {
   const output = String(execFileSync(binary, ['connect', 'ca', 'rotate', `-http-addr=${mesh.url}`]));
   const [, old = 'none', active = 'none'] = /Old root: (\S+)\nNew root: (\S+)/.exec(output) ?? [];
   expect(active).not.toBe(old);

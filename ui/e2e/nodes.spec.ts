@@ -16,8 +16,8 @@ test('nodes are found by role and metadata, and show their services and round-tr
   await expect(row(page, 'db-2')).toContainText('1.2 ms');
 });
 
-test('external checks are turned on, and a check that may not run says why', async ({ page, estate }) => {
-  await estate.put('/v1/catalog/register', {
+test('external checks are turned on, and a check that may not run says why', async ({ page, clusters }) => {
+  await clusters.put('/v1/catalog/register', {
     Node: 'managed',
     Address: '192.0.2.1',
     NodeMeta: { 'external-node': 'true' },
@@ -30,8 +30,8 @@ test('external checks are turned on, and a check that may not run says why', asy
   await submit(page).click();
   await link(page, 'managed').click();
   await expect(card(page, 'Health checks')).toContainText('The servers may not probe 192.0.2.1');
-  await estate.put('/v1/praetor/external-checks', {});
-  await estate.put('/v1/catalog/deregister', { Node: 'managed' });
+  await clusters.put('/v1/praetor/external-checks', {});
+  await clusters.put('/v1/catalog/deregister', { Node: 'managed' });
 });
 
 test('a passing node says that a service on it fails', async ({ page }) => {
@@ -43,8 +43,8 @@ for (const [node, kind] of [
   ['app-1', 'the node of this agent'],
   ['app-2', 'a node without an agent'],
 ]) {
-  test(`${kind} is put into maintenance and back with the keyboard`, async ({ page, estate }) => {
-    const passing = () => estate.send('GET', '/v1/health/service/web?passing');
+  test(`${kind} is put into maintenance and back with the keyboard`, async ({ page, clusters }) => {
+    const passing = () => clusters.send('GET', '/v1/health/service/web?passing');
     await page.goto(`dc1/nodes/${node}`);
     await button(page, 'Start maintenance').press('Enter');
     await page.keyboard.type('new kernel\n');
@@ -57,25 +57,30 @@ for (const [node, kind] of [
   });
 }
 
-test('invalidating a session says that its keys are deleted, and deletes them', async ({ page, estate }) => {
+test('invalidating a session says that its keys are deleted, and deletes them', async ({ page, clusters }) => {
   const { ID } = JSON.parse(
-    await estate.put('/v1/session/create', { Name: 'nightly', Node: 'db-2', NodeChecks: ['disk'], Behavior: 'delete' }),
+    await clusters.put('/v1/session/create', {
+      Name: 'nightly',
+      Node: 'db-2',
+      NodeChecks: ['disk'],
+      Behavior: 'delete',
+    }),
   );
-  await estate.put(`/v1/kv/jobs/nightly?acquire=${ID}`, 'db-2');
+  await clusters.put(`/v1/kv/jobs/nightly?acquire=${ID}`, 'db-2');
   await page.goto('dc1/nodes/db-2/lock-sessions');
   await button(page, 'Invalidate').click();
   await expect(page.getByRole('dialog')).toContainText(/nightly.*is deleted/);
   await submit(page).click();
   await expect(page.getByRole('log')).toContainText('nightly is invalidated');
   await expect(page.getByText('No sessions')).toBeVisible();
-  await expect(estate.get('/v1/kv/jobs/nightly')).rejects.toThrow('404');
+  await expect(clusters.get('/v1/kv/jobs/nightly')).rejects.toThrow('404');
 });
 
 test('a node shows the version of Praetor, and not the version of Consul that it implements', async ({
   page,
-  estate,
+  clusters,
 }) => {
-  const { Revision } = (await estate.get<{ Config: { Revision: string } }>('/v1/agent/self')).Config;
+  const { Revision } = (await clusters.get<{ Config: { Revision: string } }>('/v1/agent/self')).Config;
   await page.goto('dc1/nodes');
   await expect(row(page, 'app-1')).toContainText(Revision);
   await page.goto('dc1/nodes/app-1/health-checks');

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { buildAgentUrl, until } from './estate/Estate';
+import { buildAgentUrl, until } from './clusters/Clusters';
 import { expect, expectAccessible, test } from './fixtures';
 import { button, card, connection, link, row, submit } from './locators';
 
@@ -18,10 +18,10 @@ async function expectLostServer(page: Page, first: RegExp) {
 
 // These tests kill agents, so they run after all others.
 
-test('a datacenter whose servers are gone is shown as unreachable', async ({ page, estate }) => {
+test('a datacenter whose servers are gone is shown as unreachable', async ({ page, clusters }) => {
   await page.goto('dc1/datacenters');
   await expect(row(page, 'dc2')).toContainText('Reachable');
-  process.kill(estate.agent('dr-1').pid, 'SIGKILL');
+  process.kill(clusters.agent('dr-1').pid, 'SIGKILL');
   await expect(row(page, 'dc2')).toContainText('Unreachable');
   await link(page, 'dc2').click();
   await expect(page.getByRole('heading', { name: 'Datacenter unreachable' })).toBeVisible();
@@ -29,12 +29,12 @@ test('a datacenter whose servers are gone is shown as unreachable', async ({ pag
   await expect(card(page, 'Needs attention')).toContainText('Datacenter dc2 is unreachable');
 });
 
-test('the web UI follows a killed leader, and names the outage before the lost server', async ({ page, estate }) => {
+test('the web UI follows a killed leader, and names the outage before the lost server', async ({ page, clusters }) => {
   await page.goto('dc1/servers');
   await expect(card(page, 'Servers')).toContainText('Tolerates the failure of 1 server');
-  const first = await estate.leader();
+  const first = await clusters.leader();
   for (const Name of ['cron', 'ntp'])
-    await estate.put(`${buildAgentUrl(first)}/v1/agent/service/register`, {
+    await clusters.put(`${buildAgentUrl(first)}/v1/agent/service/register`, {
       Name,
       Check: { TTL: '1h', Status: 'passing' },
     });
@@ -50,7 +50,7 @@ test('the web UI follows a killed leader, and names the outage before the lost s
 
 test('a dead instance and its node are removed, and the overview still names what was lost', { tag: '@full' }, async ({
   page,
-  estate,
+  clusters,
 }) => {
   await page.goto('dc1/services/cron');
   await link(page, 'cron').press('Enter');
@@ -63,16 +63,16 @@ test('a dead instance and its node are removed, and the overview still names wha
   await page.getByRole('link', { name: /^Node server-\d is failing/ }).press('Enter');
   await button(page, 'Remove node').press('Enter');
   await submit(page).press('Enter');
-  await expect.poll(() => estate.get('/v1/status/peers')).toHaveLength(2);
-  await expect.poll(() => estate.get('/v1/catalog/service/ntp')).toEqual([]);
+  await expect.poll(() => clusters.get('/v1/status/peers')).toHaveLength(2);
+  await expect.poll(() => clusters.get('/v1/catalog/service/ntp')).toEqual([]);
   await page.goto('dc1/overview');
   await expect(row(page, 'server-')).toHaveCount(2);
   await expectLostServer(page, /^ntp lost its last instance/);
 });
 
-test('without a leader the web UI says since when, and still shows the catalog', async ({ page, estate }) => {
+test('without a leader the web UI says since when, and still shows the catalog', async ({ page, clusters }) => {
   await page.goto('dc1/servers');
-  await until('the second leader is killed', async () => process.kill((await estate.leader()).pid, 'SIGKILL'));
+  await until('the second leader is killed', async () => process.kill((await clusters.leader()).pid, 'SIGKILL'));
   await expect(connection(page)).toHaveText('No leader');
   await expect(card(page, 'Servers')).toContainText('2 of these servers must run');
   await page.goto('dc1/services');
@@ -81,6 +81,6 @@ test('without a leader the web UI says since when, and still shows the catalog',
   await expectAccessible(page);
 });
 
-test('the topology does not need the leader, which has the traffic', { tag: '@full' }, async ({ estate }) => {
-  expect(await estate.get('/v1/praetor/mesh/topology')).toHaveProperty('Edges');
+test('the topology does not need the leader, which has the traffic', { tag: '@full' }, async ({ clusters }) => {
+  expect(await clusters.get('/v1/praetor/mesh/topology')).toHaveProperty('Edges');
 });

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { type Estate, managementSecret as secret } from './estate/Estate';
-import { webAccessor } from './estate/secured';
+import { type Clusters, managementSecret as secret } from './clusters/Clusters';
+import { webAccessor } from './clusters/secured';
 import { expect, openSecured } from './fixtures';
 
 /**
@@ -69,9 +69,9 @@ export const pages = [
   { name: 'acl-auth-method', secret, path: 'dc1/acls/auth-methods', link: 'company', text: 'list.groups' },
 ];
 
-export async function visit(page: Page, estate: Estate, entry: (typeof pages)[number]) {
-  const url = entry.name.startsWith('mesh-') ? `${estate.mesh.url}/ui/${entry.path}` : entry.path;
-  await (entry.secret === undefined ? page.goto(url) : openSecured(page, estate, entry.path, entry.secret));
+export async function visit(page: Page, clusters: Clusters, entry: (typeof pages)[number]) {
+  const url = entry.name.startsWith('mesh-') ? `${clusters.mesh.url}/ui/${entry.path}` : entry.path;
+  await (entry.secret === undefined ? page.goto(url) : openSecured(page, clusters, entry.path, entry.secret));
   if (entry.link) await page.getByRole('link', { name: entry.link }).press('Enter');
   if (entry.button) await page.getByRole('button', { name: entry.button }).press('Enter');
   await expect(page.locator('body')).toContainText(entry.text);

@@ -1,4 +1,4 @@
-import { buildAgentUrl } from './estate/Estate';
+import { buildAgentUrl } from './clusters/Clusters';
 import { expect, test } from './fixtures';
 import { button, submit } from './locators';
 
@@ -6,21 +6,26 @@ for (const [address, actions] of [
   ['nodes/app-1', ['Start maintenance', 'End maintenance']],
   ['services/twin/instances/app-1/twin', ['Start maintenance', 'Deregister']],
 ] as const) {
-  test(`changes of ${address} reach its agent when a load balancer sends them to another`, async ({ page, estate }) => {
-    const other = buildAgentUrl(estate.agent('server-1'));
-    if (address.includes('twin')) await estate.put('/v1/agent/service/register', { Name: 'twin' });
+  test(`changes of ${address} reach its agent when a load balancer sends them to another`, async ({
+    page,
+    clusters,
+  }) => {
+    const other = buildAgentUrl(clusters.agent('server-1'));
+    if (address.includes('twin')) await clusters.put('/v1/agent/service/register', { Name: 'twin' });
     await page.route(/maintenance|deregister|agent-command/, async (route) => {
       const request = route.request();
-      const headers = { ...request.headers(), 'x-forwarded-host': new URL(estate.url).host };
-      await route.fulfill({ response: await route.fetch({ url: request.url().replace(estate.url, other), headers }) });
+      const headers = { ...request.headers(), 'x-forwarded-host': new URL(clusters.url).host };
+      await route.fulfill({
+        response: await route.fetch({ url: request.url().replace(clusters.url, other), headers }),
+      });
     });
     await page.goto(`dc1/${address}`);
     for (const action of actions) {
       await button(page, action).click();
       await submit(page).click();
       await expect(page.getByRole('dialog')).toHaveCount(0);
-      expect((await estate.send('GET', '/v1/agent/checks')).includes('_maintenance')).toBe(action === actions[0]);
-      expect(await estate.get(`${other}/v1/agent/checks`)).toEqual({});
+      expect((await clusters.send('GET', '/v1/agent/checks')).includes('_maintenance')).toBe(action === actions[0]);
+      expect(await clusters.get(`${other}/v1/agent/checks`)).toEqual({});
     }
   });
 }

@@ -12,10 +12,10 @@ const looks = [
 ];
 
 for (const entry of pages) {
-  test(entry.name, async ({ page, estate }) => {
+  test(entry.name, async ({ page, clusters }) => {
     const save = (look: string) =>
       page.screenshot({ path: `../artifacts/web-ui/screenshots/${entry.name}-${look}.png`, fullPage: !entry.button });
-    await visit(page, estate, entry);
+    await visit(page, clusters, entry);
     await expectLoaded(page);
     for (const { look, viewport, theme } of looks) {
       await page.setViewportSize(viewport);

@@ -1,13 +1,13 @@
-import { until } from './estate/Estate';
-import { callApi, withTraffic } from './estate/mesh';
+import { until } from './clusters/Clusters';
+import { callApi, withTraffic } from './clusters/mesh';
 import { expect, expectAccessible, test } from './fixtures';
 import { card, firstColumn, link, row } from './locators';
 
 const node = { Node: 'border', Address: '10.0.0.9' };
 
-test.use({ baseURL: ({ estate }, use) => use(`${estate.mesh.url}/ui/dc1/`) });
+test.use({ baseURL: ({ clusters }, use) => use(`${clusters.mesh.url}/ui/dc1/`) });
 
-test.afterEach(async ({ estate: { mesh } }) => {
+test.afterEach(async ({ clusters: { mesh } }) => {
   await mesh.put('/v1/catalog/deregister', { Node: node.Node });
   for (const entry of [
     'terminating-gateway/egress',
@@ -19,7 +19,7 @@ test.afterEach(async ({ estate: { mesh } }) => {
     await mesh.send('DELETE', `/v1/config/${entry}`);
 });
 
-test('a service shows its sidecars, upstreams, traffic and intentions', async ({ page, estate: { mesh } }) => {
+test('a service shows its sidecars, upstreams, traffic and intentions', async ({ page, clusters: { mesh } }) => {
   await until('web reaches api', async () => (await callApi(mesh)) === 'v1');
   await page.goto('services/web');
   await expect(card(page, 'Sidecars')).toContainText('web-1-sidecar-proxy');
@@ -34,7 +34,7 @@ test('a service shows its sidecars, upstreams, traffic and intentions', async ({
   await expect(card(page, 'Sidecars').locator('.name')).toHaveCount(2);
 });
 
-test('a failing sidecar appears in the row of its service', async ({ page, estate: { mesh } }) => {
+test('a failing sidecar appears in the row of its service', async ({ page, clusters: { mesh } }) => {
   await mesh.put('/v1/catalog/register', {
     ...node,
     Service: { Service: 'web-proxy', Kind: 'connect-proxy', Port: 1, Proxy: { DestinationServiceName: 'web' } },
@@ -48,7 +48,7 @@ test('a failing sidecar appears in the row of its service', async ({ page, estat
 
 test('the topology draws gateways, and leads calls through a terminating gateway', async ({
   page,
-  estate: { mesh },
+  clusters: { mesh },
 }) => {
   for (const [Service, kind] of Object.entries({ edge: 'ingress', egress: 'terminating', public: 'api', wan: 'mesh' }))
     await mesh.put('/v1/catalog/register', { ...node, Service: { Service, Kind: `${kind}-gateway`, Port: 8443 } });
@@ -72,7 +72,7 @@ test('the topology draws gateways, and leads calls through a terminating gateway
   await expect(card(page, 'Terminating gateways').filter({ has: link(page, 'egress') })).toBeVisible();
 });
 
-test('a gateway shows its listeners and routes, and why a route was rejected', async ({ page, estate: { mesh } }) => {
+test('a gateway shows its listeners and routes, and why a route was rejected', async ({ page, clusters: { mesh } }) => {
   await mesh.put('/v1/catalog/register', { ...node, Service: { Service: 'public', Kind: 'api-gateway', Port: 8443 } });
   const Listeners = [{ Name: 'front', Port: 8080, Protocol: 'http', Hostname: '*.example.com' }];
   await mesh.put('/v1/config', { Kind: 'api-gateway', Name: 'public', Listeners });
@@ -93,7 +93,7 @@ test('a gateway shows its listeners and routes, and why a route was rejected', a
   await expectAccessible(page);
 });
 
-test('a service whose calls fail is not green, although its checks pass', async ({ page, estate: { mesh } }) => {
+test('a service whose calls fail is not green, although its checks pass', async ({ page, clusters: { mesh } }) => {
   await until('web reaches api', async () => (await callApi(mesh)) === 'v1');
   await withTraffic(mesh, '/broken', async () => {
     await page.goto('overview');

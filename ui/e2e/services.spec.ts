@@ -73,18 +73,18 @@ test('a service has the configured dashboard link, and charts through the metric
 for (const owner of ['agent', 'catalog']) {
   test(`an instance of the ${owner} with any characters in its names is put into maintenance and deregistered`, async ({
     page,
-    estate,
+    clusters,
   }) => {
     const name = `<b>${owner}/支付 50%2F?#`;
     const ID = `${name}&1`;
-    if (owner === 'agent') await estate.put('/v1/agent/service/register', { Name: name, ID });
+    if (owner === 'agent') await clusters.put('/v1/agent/service/register', { Name: name, ID });
     else
-      await estate.put('/v1/catalog/register', {
+      await clusters.put('/v1/catalog/register', {
         Node: 'edge-1',
         SkipNodeUpdate: true,
         Service: { Service: name, ID },
       });
-    const passing = () => estate.get(`/v1/health/service/${encodeURIComponent(name)}?passing`);
+    const passing = () => clusters.get(`/v1/health/service/${encodeURIComponent(name)}?passing`);
 
     await page.goto('dc1/services');
     await link(page, name).click();

@@ -32,9 +32,9 @@ test('another datacenter opens in the same section', async ({ page }) => {
   await expect(firstColumn(page)).toHaveText(['backup', 'consul']);
 });
 
-test('a name that the agent would redirect or reject opens its own service', async ({ page, estate }) => {
+test('a name that the agent would redirect or reject opens its own service', async ({ page, clusters }) => {
   const Name = 'x\u202e/../redis';
-  await estate.put('/v1/agent/service/register', { Name });
+  await clusters.put('/v1/agent/service/register', { Name });
   await page.goto('dc1/services');
   await link(page, Name).click();
   await expect(firstColumn(page)).toHaveText([Name]);

@@ -6,8 +6,8 @@ const variants = /^(node-|kv-(?!key$)|acl-(?!policy$))/;
 
 for (const entry of pages) {
   const tag = variants.test(entry.name) ? '@full' : entry.tag;
-  test(`${entry.name} is accessible, light on a desktop and dark on a phone`, { tag }, async ({ page, estate }) => {
-    await visit(page, estate, entry);
+  test(`${entry.name} is accessible, light on a desktop and dark on a phone`, { tag }, async ({ page, clusters }) => {
+    await visit(page, clusters, entry);
     await expectAccessible(page);
 
     // Dispatched, because an open dialog covers the button.

@@ -11,7 +11,7 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
     {
         await using var target = await Gateway.StartAsync(agent);
         target.Fault = it =>
-            Gateway.Answer(HttpMethods.IsPost(it.Method) && it.Headers["X-Probe"] == "1" ? 200 : 500, "");
+            Gateway.Respond(HttpMethods.IsPost(it.Method) && it.Headers["X-Probe"] == "1" ? 200 : 500, "");
         var check = new CheckDefinition
         {
             Http = $"{target.Address}",

@@ -88,7 +88,7 @@ public sealed class StreamTests(AgentProcess agent) : IClassFixture<AgentProcess
     {
         var large = new string('x', 200_000);
         await using var gateway = await Gateway.StartAsync(agent);
-        gateway.Fault = _ => Gateway.Answer(200, $"{{\n\"Timestamp\": \"{large}\"\n}}\n{{\"Timestamp\":\"}}\"}}\n");
+        gateway.Fault = _ => Gateway.Respond(200, $"{{\n\"Timestamp\": \"{large}\"\n}}\n{{\"Timestamp\":\"}}\"}}\n");
         using var client = new PraetorClient(new() { Addresses = { gateway.Address } });
 
         Assert.Equal([large, "}"], await client.Agent.StreamMetricsAsync().Select(it => it.Timestamp).ToListAsync());

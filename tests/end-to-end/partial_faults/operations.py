@@ -13,7 +13,7 @@ from harness.waiting import happens_within, run_in_background, wait_until
 REQUEST_SECONDS_MAX = 5
 CHANGE_SECONDS_MAX = 10
 # This is longer than the default wait time of a blocking query, so the test never gives up before the agent does.
-PATIENT_SECONDS = 400
+LONG_TIMEOUT_SECONDS = 400
 # This value needs several full packets.
 VALUE = "v" * 4000
 
@@ -164,7 +164,7 @@ class Watcher:
         index = 0
         while agent.is_running():
             with contextlib.suppress(*CONNECTION_ERRORS):  # Like any application, the watcher tries again.
-                response = agent.get(f"{path}&index={index}", timeout=PATIENT_SECONDS)
+                response = agent.get(f"{path}&index={index}", timeout=LONG_TIMEOUT_SECONDS)
                 if response.status in (200, 404):
                     self._text = response.text
                     index = response.index
@@ -187,7 +187,7 @@ class LockHolder:
     def _renew(self, agent):
         while agent.is_running():
             try:
-                is_renewed = agent.put(f"/v1/session/renew/{self._session}", timeout=PATIENT_SECONDS).status == 200
+                is_renewed = agent.put(f"/v1/session/renew/{self._session}", timeout=LONG_TIMEOUT_SECONDS).status == 200
             except CONNECTION_ERRORS:
                 is_renewed = False
             time.sleep(7.5 if is_renewed else 1)

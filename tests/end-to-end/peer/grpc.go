@@ -88,7 +88,7 @@ func callGRPC(ctx context.Context, conn *grpc.ClientConn, method string, request
 	end := status.Convert(err)
 	emit(fields{"status": int(end.Code()), "text": end.Message(), "name": fmt.Sprint(end.Code())})
 	if err != nil {
-		return exitRefused
+		return exitRejected
 	}
 	return exitOK
 }
@@ -116,7 +116,7 @@ func runGRPCServer(arguments []string) int {
 		grpc.CustomCodec(rawCodec{}),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 15 * time.Second}),
 		grpc.UnknownServiceHandler(func(_ interface{}, stream grpc.ServerStream) error {
-			return answerGRPC(stream, messages)
+			return respondGRPC(stream, messages)
 		}))
 	emit(fields{"listening": listener.Addr().String()})
 	if err := server.Serve(firstByteListener{listener}); err != nil {
@@ -125,7 +125,7 @@ func runGRPCServer(arguments []string) int {
 	return exitOK
 }
 
-func answerGRPC(stream grpc.ServerStream, messages [][]byte) error {
+func respondGRPC(stream grpc.ServerStream, messages [][]byte) error {
 	method, _ := grpc.MethodFromServerStream(stream)
 	var request []byte
 	if err := stream.RecvMsg(&request); err != nil {

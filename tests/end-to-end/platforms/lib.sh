@@ -6,9 +6,9 @@ if [ "$(uname)" = Linux ]; then
   [ -n "${PRAETOR_ISOLATED:-}" ] || PRAETOR_ISOLATED=1 exec unshare --net "$0" "$@"
   ip link set lo up
 fi
-folder=$(mktemp -d)
-cd "$folder"
-trap 'end_agents || true; rm -rf "$folder"' EXIT
+directory=$(mktemp -d)
+cd "$directory"
+trap 'end_agents || true; rm -rf "$directory"' EXIT
 
 get() { curl -fsS -m 60 "http://127.0.0.1:8500/v1/$1" "${@:2}"; }
 put() { get "$1" -X PUT --data-binary "$2"; }

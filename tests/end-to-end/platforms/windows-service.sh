@@ -5,7 +5,7 @@
 source "$(dirname "$0")/lib.sh"
 
 # A Wine of its own, whose server stays while only services run.
-export WINEPREFIX=$folder/wine WINEDEBUG=-all
+export WINEPREFIX=$directory/wine WINEDEBUG=-all
 end_agents() { wineserver --kill; }
 mkdir "$WINEPREFIX"
 wineserver --persistent
@@ -16,8 +16,8 @@ server = true
 bootstrap = true
 node_name = "service"
 bind_addr = "127.0.0.1"
-data_dir = "Z:$folder/data"
-log_file = "Z:$folder/agent.log"
+data_dir = "Z:$directory/data"
+log_file = "Z:$directory/agent.log"
 skip_leave_on_interrupt = false
 check { name = "running", os_service = "Consul", interval = "1s" }
 check { name = "stopped", os_service = "Idle", interval = "1s" }
@@ -26,7 +26,7 @@ HCL
 
 cp "$1" "$WINEPREFIX/drive_c/praetor.exe"
 wine sc.exe create Idle binPath= 'C:\idle.exe'
-wine sc.exe create Consul binPath= "C:\\praetor.exe agent -config-file=Z:$folder/agent.hcl"
+wine sc.exe create Consul binPath= "C:\\praetor.exe agent -config-file=Z:$directory/agent.hcl"
 wine sc.exe create Broken binPath= 'C:\praetor.exe agent -config-file=C:\missing.hcl'
 wine sc.exe start Broken || true
 expect "an agent that fails is reported as failed" 'WIN32_EXIT_CODE +: 1067' wine sc.exe query Broken

@@ -7,8 +7,8 @@ export TMPDIR=$work/tmp
 
 press() { on laptop curl -fsS -X PUT "localhost:8550/demo/$1"; }
 state() { on laptop curl -fsS localhost:8550/demo/state | jq -e "$1"; }
-# answers SERVICE TEXT: whether all calls of the last two seconds had this response.
-answers() { state "[.calls[] | select(.service == \"$1\" and .second > now - 3) | .answer] | unique == [\"$2\"]"; }
+# responds SERVICE TEXT: whether all calls of the last two seconds had this response.
+responds() { state "[.calls[] | select(.service == \"$1\" and .second > now - 3) | .answer] | unique == [\"$2\"]"; }
 nothing_is_left() {
   count 0 . ip netns pids "$prefix-laptop"
   count 0 . ls -A "$work/tmp"
@@ -20,7 +20,7 @@ echo $! >"$work/laptop.pid"
 trap 'status=$?; stop laptop TERM 2>/dev/null || true; set +e; (exit $status); finish' EXIT
 eventually "the demo has started" grep Ctrl-C "$work/laptop.log"
 output '^\[\]$' on laptop curl -fsS localhost:8500/v1/health/state/critical
-eventually "the shop works" answers storefront storefront-v1
+eventually "the shop works" responds storefront storefront-v1
 count 4 alive on laptop consul members
 output 'name="praetor-demo"' on laptop curl -fsSL localhost:8550
 output true on laptop curl -fsS -X PUT -d value localhost:8550/v1/kv/key
@@ -30,17 +30,17 @@ output 403 on laptop curl -si -X PUT -H 'Host: attacker.example' localhost:8550/
 press servers/kill
 eventually "another server leads" state '[.servers[].role] | sort == ["follower", "killed", "leader"]'
 eventually "the election is measured" state '.experiment | .milliseconds > 0 and .calls > 0 and .failed == 0'
-eventually "the catalog is version 1" answers catalog catalog-v1
+eventually "the catalog is version 1" responds catalog catalog-v1
 press canary/100
-eventually "the catalog is version 2" answers catalog catalog-v2
+eventually "the catalog is version 2" responds catalog catalog-v2
 press checkout/deny
-eventually "the call is denied" answers checkout 'RBAC: access denied'
+eventually "the call is denied" responds checkout 'RBAC: access denied'
 press checkout/allow
 press payments/break
-eventually "payments has left the mesh" answers payments 'no healthy upstream'
+eventually "payments has left the mesh" responds payments 'no healthy upstream'
 press payments/repair
 press servers/start
-eventually "the shop works again" answers storefront storefront-v1
+eventually "the shop works again" responds storefront storefront-v1
 eventually "the server is back" count 4 alive on laptop consul members
 stop laptop INT
 nothing_is_left

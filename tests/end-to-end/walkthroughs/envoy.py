@@ -32,14 +32,14 @@ print(f"{bootstrap['node']['cluster']} reaches its agent", json.dumps(bootstrap)
 recorded = json.loads(
     (pathlib.Path(__file__).resolve().parent / "../../unit/Praetor.Cli.Tests/Recordings/envoy-admin.json").read_text()
 )
-answers = {**recorded["resolver-failover-primary-down"], "certs": {"certificates": [{"cert_chain": [{}]}]}, "stats": {}}
+responses = {**recorded["resolver-failover-primary-down"], "certs": {"certificates": [{"cert_chain": [{}]}]}, "stats": {}}
 
 
 class Admin(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response(200)
         self.end_headers()
-        self.wfile.write(json.dumps(answers[self.path[1:].split("?")[0]]).encode())
+        self.wfile.write(json.dumps(responses[self.path[1:].split("?")[0]]).encode())
 
 
 admin = bootstrap["admin"]["address"]["socket_address"]

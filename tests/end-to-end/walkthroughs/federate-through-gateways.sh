@@ -95,7 +95,7 @@ eventually "a service of dc1 calls one of dc2" output 10.0.0.3:8300 on ga curl -
 
 # A client agent's certificate has the same CA, and must not open the WAN pool; without a certificate there is no
 # response.
-cat >stranger.py <<'END'
+cat >caller.py <<'END'
 import socket, ssl, sys
 context = ssl.create_default_context(cafile="consul-agent-ca.pem")
 context.verify_flags = 0
@@ -105,13 +105,13 @@ if sys.argv[2:]:
 try:
     with context.wrap_socket(socket.create_connection(("198.51.100.1", 8443), 20), server_hostname="a1.server.dc1.consul") as tls:
         tls.send(b"\x82\xadServiceMethod\xabStatus.Ping\xa3Seq\x01\x80")
-        print("answered" if tls.recv(1) else "closed")
+        print("responded" if tls.recv(1) else "closed")
 except (ssl.SSLError, ConnectionError):
     print("closed")
 END
-eventually "a client agent's certificate may call" output answered on gb python3 stranger.py consul/rpc-single shown
-output closed on gb python3 stranger.py consul/rpc-single
-output closed on gb python3 stranger.py consul/wan-gossip/stream shown
+eventually "a client agent's certificate may call" output responded on gb python3 caller.py consul/rpc-single shown
+output closed on gb python3 caller.py consul/rpc-single
+output closed on gb python3 caller.py consul/wan-gossip/stream shown
 eventually "the log says why it may not gossip" grep -q 'tried to send gossip' "$work/a1.log"
 
 at gb kill -9 "$(cat gb-gateway.pid)"

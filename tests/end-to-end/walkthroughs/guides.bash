@@ -23,9 +23,9 @@ machines() {
     touch "$work/$host.log"
     on "$host" unshare --mount --pid --kill-child --mount-proc bash -ec '
       mount -t tmpfs tmpfs "$0"
-      for folder in /etc /opt /usr/bin /var/lib /var/log $1; do
-        mkdir -p "$0/upper$folder" "$0/work$folder"
-        mount -t overlay overlay -o "lowerdir=$folder,upperdir=$0/upper$folder,workdir=$0/work$folder" "$folder"
+      for directory in /etc /opt /usr/bin /var/lib /var/log $1; do
+        mkdir -p "$0/upper$directory" "$0/work$directory"
+        mount -t overlay overlay -o "lowerdir=$directory,upperdir=$0/upper$directory,workdir=$0/work$directory" "$directory"
       done
       mount -t tmpfs tmpfs /run
       touch "$0.ready"

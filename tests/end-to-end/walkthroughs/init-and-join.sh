@@ -13,7 +13,7 @@ follow "s1 s2 s3 c1 c2" useradd '/server.hcl/d; s|^systemctl.*|mkdir -p /run/sys
 guide docs/howto/start-a-secure-cluster.md
 join() { follow "$1" 'sh echo "$TOKEN" | praetor join -'$'\r' "s/\$TOKEN/$2/"; }
 # rejected REASON ARGUMENTS...: c2 tries to join, and gets no file but the lock of the attempt.
-refused() {
+rejected() {
   output "$1" fails at c2 praetor join "${@:2}"
   count 0 . at c2 find /etc/consul.d -type f -not -name set-up.lock
 }
@@ -39,9 +39,9 @@ output 'Successfully joined' admin c1 join 10.0.0.12
 fails at c1 grep -r 'PRIVATE KEY' /etc/consul.d /opt/consul
 count 0 . at s2 find /etc/consul.d /opt/consul '(' -name '*.pem' -o -name 'praetor*' ')' -perm /077
 
-refused 'not a join token for servers' "${for_clients/+client+/+server+}"
-refused 'the name s2 is in use' -node s2 "$for_clients"
-refused 'the name c1 is in use' -node c1 "$for_clients"
+rejected 'not a join token for servers' "${for_clients/+client+/+server+}"
+rejected 'the name s2 is in use' -node s2 "$for_clients"
+rejected 'the name c1 is in use' -node c1 "$for_clients"
 
 # Another cluster, in the foreground. Then its server offers our CA, which is public, without a certificate of it.
 mkdir "$work/open" && echo 'encrypt_verify_incoming = false' >"$work/open/server.hcl"
@@ -51,21 +51,21 @@ on rogue consul init -config-dir "$work/other" -data-dir "$work/other-data" >>"$
 started+=($!)
 echo $! >"$work/rogue.pid"
 eventually "the other cluster runs" output 8300 on rogue curl -s localhost:8500/v1/status/leader
-refused 'does not match the CA in the join token' "$for_clients" 10.0.0.66
+rejected 'does not match the CA in the join token' "$for_clients" 10.0.0.66
 at c1 cat /etc/consul.d/tls/servers-ca.pem >"$work/other/tls/servers-ca.pem"
 eventually "it offers our CA" grep 'certificates were reloaded' "$work/rogue.log"
-refused 'unknown authority' "$for_clients" 10.0.0.66
+rejected 'unknown authority' "$for_clients" 10.0.0.66
 stop rogue KILL
 
 eventually "the short token has expired" fails at s1 praetor acl token read -self -token "$(cut -d+ -f4 <<<"$expiring")"
-refused 'has expired' "$expiring"
+rejected 'has expired' "$expiring"
 
 at s1 bash -c 'kill -9 $(cat /run/consul.pid)'
 eventually "another server leads" admin s2 kv put a b
 at s2 export "$management"
 late=$(follow s2 'machine invite')
 follow s2 'revoke -' "s/\$TOKEN/$for_clients/"
-refused 'was revoked' "$for_clients" 10.0.0.12
+rejected 'was revoked' "$for_clients" 10.0.0.12
 join c2 "$late"
 eventually "a client has joined without the first server" output '^b$' admin c2 kv get a
 

@@ -6,8 +6,8 @@ for host in a=10.77.3.11 b=10.77.3.12 c=10.77.3.13; do
   start "${host%%=*}" -server -bootstrap-expect=3 -data-dir="$work/${host%%=*}" -bind="${host#*=}"
 done
 eventually "an agent alone responds" output '""' on a curl -fs http://127.0.0.1:8500/v1/status/leader
-! on a consul kv put x y 2>"$work/refused" || { echo "a write was accepted without a leader"; exit 1; }
-grep -q 'No cluster leader' "$work/refused"
+! on a consul kv put x y 2>"$work/rejected" || { echo "a write was accepted without a leader"; exit 1; }
+grep -q 'No cluster leader' "$work/rejected"
 eventually "join" on a consul join 10.77.3.12 10.77.3.13
 eventually "the election" count 3 'true' on a consul operator raft list-peers
 

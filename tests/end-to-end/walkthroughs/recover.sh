@@ -20,7 +20,7 @@ eventually "a new server votes in its place" replaced
 eventually "it has everything" output '^1$' on r3 consul kv get -stale kept
 
 for host in r2 r3; do stop "$host" KILL; done
-! on r1 consul kv put refused 1 2>"$work/refused" || { echo "a write was accepted without a majority"; exit 1; }
+! on r1 consul kv put refused 1 2>"$work/rejected" || { echo "a write was accepted without a majority"; exit 1; }
 stop r1 TERM
 echo "[{ \"id\": \"$(cat "$work/r1/node-id")\", \"address\": \"10.77.6.11:8300\" }]" >"$work/r1/raft/peers.json"
 server r1

@@ -18,7 +18,7 @@ admin() { as management on "$1" consul "${@:2}"; }
 create() { admin s1 acl token create -format=json "${@:2}" >"$work/$1.json"; }
 give() { secret "$3" | admin "$1" acl set-agent-token "$2" -; }
 fails() { ! "$@"; }
-refused() { output "$1" fails "${@:2}"; }
+rejected() { output "$1" fails "${@:2}"; }
 lookup() { on "${1:-c1}" dig @127.0.0.1 -p 8600 web.service.consul SRV; }
 # Only the agent itself writes the metadata of its node, and under "deny" it needs its token for that.
 synced() { admin s1 catalog nodes -detailed | grep -E "^$1 .*$2"; }
@@ -54,7 +54,7 @@ eventually "writes and DNS work" serves
 roll allow
 
 on s1 consul acl bootstrap -format=json >"$work/management.json"
-eventually "a second bootstrap is rejected" refused 'no longer allowed' on c1 consul acl bootstrap
+eventually "a second bootstrap is rejected" rejected 'no longer allowed' on c1 consul acl bootstrap
 eventually "the management token sees all members" count 4 alive admin c1 members
 
 for host in s1 s2 s3 c1; do
@@ -69,14 +69,14 @@ create dns -templated-policy=builtin/dns
 give c1 dns dns
 
 as web roll deny
-eventually "a write without a token is rejected" refused 'Permission denied' on c1 consul kv put web/port 1
+eventually "a write without a token is rejected" rejected 'Permission denied' on c1 consul kv put web/port 1
 eventually "no node is visible without a token" output '^\[\]$' on c1 curl -sf localhost:8500/v1/catalog/nodes
 for host in s1 s2 s3 c1; do eventually "$host updates its node" synced "$host" stage=deny; done
 eventually "the service is in the catalog" output '^web$' admin s2 catalog services
-eventually "the token registers no other service" refused 'service:write' as web on c1 consul services register -name=db
+eventually "the token registers no other service" rejected 'service:write' as web on c1 consul services register -name=db
 eventually "it writes its keys" as web on c1 consul kv put web/port 8080
 eventually "explain names the policy" output 'web-config.*decides' as web on c1 consul acl explain -resource=key:web/port -access=write
-eventually "and the default policy for other keys" refused 'default' admin c1 acl explain -accessor-id="$(accessor web)" -resource=key:db/port
+eventually "and the default policy for other keys" rejected 'default' admin c1 acl explain -accessor-id="$(accessor web)" -resource=key:db/port
 
 eventually "DNS finds nothing without a token" output NXDOMAIN lookup s1
 eventually "DNS finds the service with its token" output 'SRV.* 8080 ' lookup
@@ -86,8 +86,8 @@ for name in web c1; do admin s1 acl token clone -accessor-id="$(accessor "$name"
 eventually "the service registers with a new token" as web-new on c1 consul services register -name=web -port=8080
 give c1 agent c1-new
 for name in web c1; do admin s1 acl token delete -accessor-id="$(accessor "$name")"; done
-eventually "the servers reject the old token" refused 'ACL not found' as web on c1 consul kv get web/port
-eventually "so does the client" refused 'ACL not found' as web on c1 consul info
+eventually "the servers reject the old token" rejected 'ACL not found' as web on c1 consul kv get web/port
+eventually "so does the client" rejected 'ACL not found' as web on c1 consul info
 stop c1 TERM
 sed -i '/node_meta/s/deny/rotated/' "$work/acl.hcl"
 agent c1
@@ -99,9 +99,9 @@ index=$(fails on s1 consul acl bootstrap 2>&1 | grep -oP 'reset index: \K\d+')
 leading=s$(on s1 curl -sf localhost:8500/v1/status/leader | grep -oP '\d(?=:8300)')
 echo "$index" >"$work/$leading/acl-bootstrap-reset"
 on s1 consul acl bootstrap -format=json >"$work/management.json"
-eventually "the reset works once" refused 'reset index' on s1 consul acl bootstrap
+eventually "the reset works once" rejected 'reset index' on s1 consul acl bootstrap
 eventually "the new management token deletes the lost one" admin s1 acl token delete -accessor-id="$(accessor lost)"
-eventually "the lost one is rejected" refused 'ACL not found' as lost on s2 consul acl token list
+eventually "the lost one is rejected" rejected 'ACL not found' as lost on s2 consul acl token list
 eventually "other tokens still work" output '^8080$' as web-new on c1 consul kv get web/port
 
 jq -r .SecretID "$work"/*.json >"$work/secrets"

@@ -30,9 +30,9 @@ for port in map(int, sys.argv[3:]):
     sockets[-2].bind(("", port))
 while True:
     for ready in select.select(sockets, [], [])[0]:
-        answer = f"{sys.argv[2]}:{ready.getsockname()[1]}".encode()
+        response = f"{sys.argv[2]}:{ready.getsockname()[1]}".encode()
         if ready.type == KINDS["udp"]:
-            ready.sendto(answer, ready.recvfrom(99)[1])
+            ready.sendto(response, ready.recvfrom(99)[1])
         else:
             with ready.accept()[0] as connection:
-                connection.sendall(answer)
+                connection.sendall(response)

@@ -32,20 +32,20 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 cases = types.ModuleType("cases")
 cases.__file__ = f"{HERE}/run"
 importlib.machinery.SourceFileLoader("cases", cases.__file__).exec_module(cases)
-Folder, Wrong, end = cases.Folder, cases.Wrong, cases.end
+CaseDirectory, Wrong, end = cases.CaseDirectory, cases.Wrong, cases.end
 
 
 def expect(what, condition, seconds=cases.TIMEOUT):
     wait_until(condition, what, seconds=seconds, pause=0.05)
 
 
-def serve(port, answer, headers=lambda request: {}):
-    """Responds to every request with the body that `answer` makes of it."""
+def serve(port, respond, headers=lambda request: {}):
+    """Responds to every request with the body that `respond` makes of it."""
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
             self.rfile.read(int(self.headers.get("Content-Length", 0)))
-            body = answer(self).encode()
+            body = respond(self).encode()
             self.send_response(200)
             for name, value in {"Content-Length": len(body), **headers(self)}.items():
                 self.send_header(name, value)
@@ -62,17 +62,17 @@ def serve(port, answer, headers=lambda request: {}):
     return server
 
 
-def nginx(bench, folder, stack):
+def nginx(bench, directory, stack):
     """Follows the guide. Then, under steady requests, an instance is added, one is stopped, the agent is restarted, and at last nginx too."""
     for path in ("/etc/nginx/conf.d", "/etc/nginx/sites-enabled", "/run", "/var/log/nginx", "/var/lib/nginx"):
         subprocess.run(["mount", "-t", "tmpfs", "none", path], check=True)
-    os.symlink(bench.binary, folder / "praetor")
+    os.symlink(bench.binary, directory / "praetor")
 
     def shell(text):
-        return folder.start(
+        return directory.start(
             ["sh", "-ec", text],
             "a",
-            {"PATH": f"{folder.path}:{os.environ['PATH']}:/usr/sbin", "CONSUL_HTTP_ADDR": cases.ADDRESSES["live"]},
+            {"PATH": f"{directory.path}:{os.environ['PATH']}:/usr/sbin", "CONSUL_HTTP_ADDR": cases.ADDRESSES["live"]},
         )
 
     def run(text):
@@ -80,7 +80,7 @@ def nginx(bench, folder, stack):
             raise Wrong(f"it failed: {text}")
 
     def start_agent():
-        agent = bench.start_server("live", folder, ["-server", "-bootstrap", "-data-dir=data", "-node=one"])
+        agent = bench.start_server("live", directory, ["-server", "-bootstrap", "-data-dir=data", "-node=one"])
         stack.callback(end, agent)
         return agent
 
@@ -95,30 +95,30 @@ def nginx(bench, folder, stack):
     with open(f"{HERE}/../../../docs/howto/render-templates.md", encoding="utf-8") as page:
         for language, text in re.findall(r"^```(\w+)\n(.*?)^```", page.read(), re.S | re.M):
             if language != "sh":
-                folder.write(text.split()[1], text)  # its first line is a comment with the file's name
+                directory.write(text.split()[1], text)  # its first line is a comment with the file's name
             elif "keeps running" in text:
                 stack.callback(end, shell(text))
             else:
                 run(text)
 
-    answers, stopping = [], threading.Event()
+    responses, stopping = [], threading.Event()
 
     def ask():
         try:
-            with urllib.request.urlopen("http://127.0.0.1:8080/", timeout=cases.TIMEOUT) as answer:
-                return answer.read().decode()
+            with urllib.request.urlopen("http://127.0.0.1:8080/", timeout=cases.TIMEOUT) as response:
+                return response.read().decode()
         except OSError as error:
             return f"failed: {error}"
 
     def load():
         while not stopping.wait(0.01):
-            answers.append(ask())
+            responses.append(ask())
 
     def follows(ports, count):
-        since = len(answers)
+        since = len(responses)
         expect(
             f"nginx spreads over {ports}",
-            lambda: len(answers) >= since + 30 and set(answers[-30:]) == set(map(str, ports)),
+            lambda: len(responses) >= since + 30 and set(responses[-30:]) == set(map(str, ports)),
         )
         expect(f"nginx has been reloaded {count} times", lambda: reloads() == count)
 
@@ -144,18 +144,18 @@ def nginx(bench, folder, stack):
     change("praetor services deregister -id web-9001")
     follows([9002, 9003, 9004], 3)
     end(agent)
-    expect("the renderer retries", lambda: "retry attempt 2" in folder.read(".a.err"))
+    expect("the renderer retries", lambda: "retry attempt 2" in directory.read(".a.err"))
     start_agent()
     follows([9002, 9003, 9004], 3)
     run("praetor services deregister -id web-9002")
     follows([9003, 9004], 4)
-    if failed := [text for text in answers if "failed" in text]:
+    if failed := [text for text in responses if "failed" in text]:
         raise Wrong(f"{len(failed)} requests failed: {failed[0]}")
 
     run("nginx -s stop")
     expect("nginx ends", lambda: not os.path.exists("/run/nginx.pid"))
     run("praetor services deregister -id web-9003")
-    expect("the reload fails", lambda: "nginx.pid" in folder.read(".a.err"))
+    expect("the reload fails", lambda: "nginx.pid" in directory.read(".a.err"))
     start_nginx()
     follows([9004], 4)
     run("praetor services register -name web -id web-9003 -port 9003 -address 127.0.0.1")
@@ -169,16 +169,16 @@ def vault(line, body=None, token="root-for-tests", **headers):
     return json.loads(text or "{}")
 
 
-def render(bench, folder, stack, template, *args, **env):
-    folder.write("in.tpl", template)
-    process = folder.start(
+def render(bench, directory, stack, template, *args, **env):
+    directory.write("in.tpl", template)
+    process = directory.start(
         bench.program + ["-template", "in.tpl:out.txt", *args], "a", {**cases.PARTNER_ENV["vault"], **env}
     )
     stack.callback(end, process)
     return process
 
 
-def lease(bench, folder, stack):
+def lease(bench, directory, stack):
     """Vault issues tokens of the agent for 6 s, up to 20 s. The renderer's own token, whose end would revoke them, lasts 6 s too."""
     bench.load("vault")
     root = {"X-Consul-Token": "root-token"}
@@ -186,7 +186,7 @@ def lease(bench, folder, stack):
         end,
         bench.agent(
             "live",
-            folder,
+            directory,
             ["-hcl", 'acl { enabled = true default_policy = "deny" tokens { initial_management = "root-token" } }'],
             root,
         ),
@@ -195,21 +195,21 @@ def lease(bench, folder, stack):
     vault("POST /v1/consul/config/access", {"address": cases.ADDRESSES["live"], "token": "root-token"})
     vault("POST /v1/consul/roles/app", {"consul_policies": ["global-management"], "ttl": "6s", "max_ttl": "20s"})
     own = vault("POST /v1/auth/token/create", {"period": "6s"})["auth"]["client_token"]
-    render(bench, folder, stack, '{{ with secret "consul/creds/app" }}{{ .Data.token }}{{ end }}', VAULT_TOKEN=own)
-    expect("the first secret is rendered", lambda: folder.read("out.txt"))
-    first, began = folder.read("out.txt"), time.monotonic()
+    render(bench, directory, stack, '{{ with secret "consul/creds/app" }}{{ .Data.token }}{{ end }}', VAULT_TOKEN=own)
+    expect("the first secret is rendered", lambda: directory.read("out.txt"))
+    first, began = directory.read("out.txt"), time.monotonic()
 
     def works(token):
         return cases.request("live", "GET /v1/acl/token/self", None, {"X-Consul-Token": token})[0] == 200
 
-    expect("the secret ends or is replaced", lambda: not works(first) or folder.read("out.txt") != first)
-    if folder.read("out.txt") == first or time.monotonic() - began < 12 or not works(folder.read("out.txt")):
+    expect("the secret ends or is replaced", lambda: not works(first) or directory.read("out.txt") != first)
+    if directory.read("out.txt") == first or time.monotonic() - began < 12 or not works(directory.read("out.txt")):
         raise Wrong(
-            f"after {time.monotonic() - began:.0f} s the first secret was {'revoked' if folder.read('out.txt') == first else 'replaced'}"
+            f"after {time.monotonic() - began:.0f} s the first secret was {'revoked' if directory.read('out.txt') == first else 'replaced'}"
         )
 
 
-def certificate(bench, folder, stack):
+def certificate(bench, directory, stack):
     """A restart keeps a young certificate, which is replaced before it ends."""
     bench.load("vault")
     vault(
@@ -221,9 +221,9 @@ def certificate(bench, folder, stack):
     )
     texts = []
     for _ in range(2):
-        if render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT) != 0:
+        if render(bench, directory, stack, template, "-once").wait(cases.TIMEOUT) != 0:
             raise Wrong("-once failed")
-        texts.append(folder.read("out.txt"))
+        texts.append(directory.read("out.txt"))
     if texts[0] != texts[1]:
         raise Wrong("a restart issued another certificate")
     ends = ssl.cert_time_to_seconds(
@@ -231,24 +231,24 @@ def certificate(bench, folder, stack):
         .strip()
         .split("=")[1]
     )
-    render(bench, folder, stack, template, CT_LOCAL_CONFIG="vault { lease_renewal_threshold = 0.7 }")
-    expect("a new certificate is rendered", lambda: folder.read("out.txt") != texts[0])
+    render(bench, directory, stack, template, CT_LOCAL_CONFIG="vault { lease_renewal_threshold = 0.7 }")
+    expect("a new certificate is rendered", lambda: directory.read("out.txt") != texts[0])
     if not ends - 10 < time.time() < ends:
         raise Wrong(f"it was replaced {ends - time.time():.0f} s before its end")
-    ssl.create_default_context().load_cert_chain(folder / "out.txt")  # fails unless the key is the certificate's
+    ssl.create_default_context().load_cert_chain(directory / "out.txt")  # fails unless the key is the certificate's
 
 
-def logins(bench, folder, stack):
+def logins(bench, directory, stack):
     """A wrapped token, the file of Vault's agent, and Vault's Kubernetes auth method before a simulated API server."""
     bench.load("vault")
     vault("PUT /v1/sys/policies/acl/old", {"policy": 'path "old/*" { capabilities = ["read"] }'})
     user = {"username": "system:serviceaccount:shop:web", "uid": "1"}
     serve(6443, lambda _: json.dumps({"status": {"authenticated": True, "user": user}}))
     vault("POST /v1/sys/auth/kubernetes", {"type": "kubernetes"})
-    authority = vault("GET /v1/pki/cert/ca")["data"]["certificate"]
+    ca_pem = vault("GET /v1/pki/cert/ca")["data"]["certificate"]
     vault(
         "POST /v1/auth/kubernetes/config",
-        {"kubernetes_host": "http://127.0.0.1:6443", "kubernetes_ca_cert": authority, "disable_local_ca_jwt": True},
+        {"kubernetes_host": "http://127.0.0.1:6443", "kubernetes_ca_cert": ca_pem, "disable_local_ca_jwt": True},
     )
     vault(
         "POST /v1/auth/kubernetes/role/web",
@@ -260,7 +260,7 @@ def logins(bench, folder, stack):
         "exp": int(time.time()) + 600,
         "kubernetes.io": {"namespace": "shop", "serviceaccount": {"name": "web", "uid": "1"}},
     }
-    folder.write(
+    directory.write(
         "jwt",
         ".".join(
             base64.urlsafe_b64encode(json.dumps(part).encode()).decode().rstrip("=")
@@ -271,47 +271,47 @@ def logins(bench, folder, stack):
     def wrapped():
         return vault("POST /v1/auth/token/create", {"policies": ["old"]}, **{"X-Vault-Wrap-TTL": "5m"})["wrap_info"]
 
-    folder.write("sink", json.dumps(wrapped()))
+    directory.write("sink", json.dumps(wrapped()))
     for args, env in (
         (["-vault-unwrap-token"], {"VAULT_TOKEN": wrapped()["token"]}),
         (["-vault-unwrap-token", "-vault-agent-token-file=sink"], {"VAULT_TOKEN": "wrong"}),
         ([], {"VAULT_TOKEN": "", "VAULT_K8S_AUTH_ROLE_NAME": "web", "VAULT_K8S_SERVICE_ACCOUNT_TOKEN_PATH": "jwt"}),
     ):
-        folder.write("out.txt", "")
+        directory.write("out.txt", "")
         template = (
             '{{ with secret "old/shop" }}{{ .Data.user }}{{ end }}{{ with secret "old/team/a" }}{{ .Data.k }}{{ end }}'
         )
-        render(bench, folder, stack, template, "-once", "-vault-retry=false", *args, **env).wait(cases.TIMEOUT)
-        if folder.read("out.txt") != "shopa":
+        render(bench, directory, stack, template, "-once", "-vault-retry=false", *args, **env).wait(cases.TIMEOUT)
+        if directory.read("out.txt") != "shopa":
             raise Wrong(f"no secret with {args} and {list(env)}")
 
     process = render(
         bench,
-        folder,
+        directory,
         stack,
         template + "1",
         "-vault-unwrap-token",
         "-vault-retry=false",
         VAULT_TOKEN=wrapped()["token"],
     )
-    expect("the secret is read", lambda: folder.read("out.txt") == "shopa1")
-    folder.write("in.tpl", template + "2")
+    expect("the secret is read", lambda: directory.read("out.txt") == "shopa1")
+    directory.write("in.tpl", template + "2")
     process.send_signal(signal.SIGHUP)
-    expect("the unwrapped token outlasts a reload", lambda: folder.read("out.txt") == "shopa2")
+    expect("the unwrapped token outlasts a reload", lambda: directory.read("out.txt") == "shopa2")
 
 
-def machine(bench, folder, stack):
+def machine(bench, directory, stack):
     """Owners of files, syslog, and the notification of systemd."""
     sockets = {
         name: stack.enter_context(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)) for name in ("syslog", "notify")
     }
     for name, receiver in sockets.items():
-        receiver.bind(folder / name)
+        receiver.bind(directory / name)
         receiver.settimeout(cases.TIMEOUT)
     for name, text in (("kept", "old"), ("given", "new")):
-        folder.write(name, text)
-        os.chown(folder / name, 7, 8)
-    folder.write(
+        directory.write(name, text)
+        os.chown(directory / name, 7, 8)
+    directory.write(
         "c.hcl",
         """log_level = "info"
         syslog { facility = "DAEMON" name = "renderer" }
@@ -321,14 +321,14 @@ def machine(bench, folder, stack):
     devices = 'mount -t tmpfs none /dev; mknod /dev/null c 1 3; mknod /dev/urandom c 1 9; ln -s "$PWD/syslog" /dev/log; exec "$@"'
     stack.callback(
         end,
-        folder.start(
+        directory.start(
             ["unshare", "--mount", "sh", "-ec", devices, "sh", *bench.program, "-config=c.hcl"],
             "a",
-            {"NOTIFY_SOCKET": folder / "notify"},
+            {"NOTIFY_SOCKET": directory / "notify"},
         ),
     )
     ready, line = sockets["notify"].recv(4096), sockets["syslog"].recv(4096).decode()
-    owners = [(status.st_uid, status.st_gid) for status in (os.stat(folder / "kept"), os.stat(folder / "given"))]
+    owners = [(status.st_uid, status.st_gid) for status in (os.stat(directory / "kept"), os.stat(directory / "given"))]
     if (
         ready != b"READY=1"
         or owners != [(7, 8), (1, 8)]
@@ -337,7 +337,7 @@ def machine(bench, folder, stack):
         raise Wrong(f"systemd got {ready}, syslog got {line}, and the owners are {owners}")
 
 
-def tls(bench, folder, stack):
+def tls(bench, directory, stack):
     """An agent that verifies its clients, with the CA as a file and as text, and with one that is not the agent's."""
     for command in (
         "ca create",
@@ -345,31 +345,31 @@ def tls(bench, folder, stack):
         "cert create -server -additional-ipaddress=127.0.0.3",
         "cert create -cli",
     ):
-        folder.start([bench.binary, "tls", *command.split()], "tls").wait(cases.TIMEOUT)
+        directory.start([bench.binary, "tls", *command.split()], "tls").wait(cases.TIMEOUT)
     files = (
         'ca_file = "consul-agent-ca.pem" cert_file = "dc1-server-consul-0.pem" key_file = "dc1-server-consul-0-key.pem"'
     )
     stack.callback(
         end,
         bench.agent(
-            "live", folder, ["-https-port=8501", "-hcl", f"tls {{ https {{ {files} verify_incoming = true }} }}"]
+            "live", directory, ["-https-port=8501", "-hcl", f"tls {{ https {{ {files} verify_incoming = true }} }}"]
         ),
     )
-    folder.write("own.pem", folder.read("dc1-cli-consul-0.pem") + folder.read("dc1-cli-consul-0-key.pem"))
-    for authority, code in (
+    directory.write("own.pem", directory.read("dc1-cli-consul-0.pem") + directory.read("dc1-cli-consul-0-key.pem"))
+    for ca_setting, code in (
         ('ca_cert = "consul-agent-ca.pem"', 0),
-        (f"ca_cert_bytes = {json.dumps(folder.read('consul-agent-ca.pem'))}", 0),
+        (f"ca_cert_bytes = {json.dumps(directory.read('consul-agent-ca.pem'))}", 0),
         ('ca_cert = "other-agent-ca.pem"', 14),
     ):
-        settings = f'consul {{ address = "127.0.0.3:8501" retry {{ enabled = false }} ssl {{ cert = "own.pem" {authority} }} }}'
+        settings = f'consul {{ address = "127.0.0.3:8501" retry {{ enabled = false }} ssl {{ cert = "own.pem" {ca_setting} }} }}'
         if (
-            render(bench, folder, stack, "{{ datacenters }}", "-once", CT_LOCAL_CONFIG=settings).wait(cases.TIMEOUT)
+            render(bench, directory, stack, "{{ datacenters }}", "-once", CT_LOCAL_CONFIG=settings).wait(cases.TIMEOUT)
             != code
         ):
-            raise Wrong(f"the exit code is not {code} with {authority[:40]}")
+            raise Wrong(f"the exit code is not {code} with {ca_setting[:40]}")
 
 
-def staleness(bench, folder, stack):
+def staleness(bench, directory, stack):
     """A simulated server lags by three seconds, and only the leader has the new value."""
 
     def is_stale(request):
@@ -381,18 +381,18 @@ def staleness(bench, folder, stack):
     serve(8600, entry, lambda request: {"X-Consul-Index": 1, "X-Consul-LastContact": 3000 if is_stale(request) else 0})
     for limit, expected in (("2s", "new"), ("4s", "old"), ("0", "new")):
         render(
-            bench, folder, stack, '{{ key "k" }}', "-once", "-consul-addr=127.0.0.1:8600", f"-max-stale={limit}"
+            bench, directory, stack, '{{ key "k" }}', "-once", "-consul-addr=127.0.0.1:8600", f"-max-stale={limit}"
         ).wait(cases.TIMEOUT)
-        if folder.read("out.txt") != expected:
-            raise Wrong(f"with -max-stale={limit} the file is {folder.read('out.txt')}")
+        if directory.read("out.txt") != expected:
+            raise Wrong(f"with -max-stale={limit} the file is {directory.read('out.txt')}")
 
 
-def syncs(bench, folder, stack):
+def syncs(bench, directory, stack):
     """The new file is synced before it has its name, and its directory before the command runs. After a failed sync no
     command runs."""
 
     def traced(*options):
-        folder.write("out.txt", "old")
+        directory.write("out.txt", "old")
         command = [
             "strace",
             "-fy",
@@ -404,33 +404,33 @@ def syncs(bench, folder, stack):
             "-template",
             "in.tpl:out.txt:touch ran",
         ]
-        stack.callback(end, process := folder.start(command, "a"))
+        stack.callback(end, process := directory.start(command, "a"))
         return process.wait(cases.TIMEOUT)
 
-    folder.write("in.tpl", "new")
+    directory.write("in.tpl", "new")
     for call, text in (("fdatasync", "old"), ("fsync", "new")):
         seen = (
             traced("-e", f"trace={call}", "-e", f"inject={call}:error=EIO"),
-            folder.read("out.txt"),
-            folder.read("ran"),
+            directory.read("out.txt"),
+            directory.read("ran"),
         )
         if seen != (14, text, None):
             raise Wrong(f"after a failed {call} the exit code, the file and the command's file are {seen}")
     order = r'fdatasync\(\d+<@DIR@/\.praetor-.*rename.*/out\.txt".*fsync\(\d+<@DIR@>.*execve.*touch'
-    if traced("-e", "trace=fdatasync,fsync,/^rename,execve") != 0 or not re.search(order, folder.read("calls"), re.S):
-        raise Wrong(f"the calls are {folder.read('calls')}")
+    if traced("-e", "trace=fdatasync,fsync,/^rename,execve") != 0 or not re.search(order, directory.read("calls"), re.S):
+        raise Wrong(f"the calls are {directory.read('calls')}")
     # The first sync of each thread fails.
     failing = ["strace", "-fo", "calls", "-e", "trace=fsync", "-e", "inject=fsync:error=EIO:when=1"]
     stack.callback(
         end,
-        folder.start(
+        directory.start(
             [*failing, *bench.program, "-template-error-fatal=false", "-template", "in.tpl:new.txt:touch later"], "b"
         ),
     )
-    expect("the command runs after the write is repeated", lambda: folder.read("later") is not None)
+    expect("the command runs after the write is repeated", lambda: directory.read("later") is not None)
 
 
-def certificate_parts(bench, folder, stack):
+def certificate_parts(bench, directory, stack):
     """What a restart does with a destination that has some parts of a certificate. The numbers are reports at
     https://github.com/hashicorp/consul-template/issues/NUMBER."""
     bench.load("vault")
@@ -449,7 +449,7 @@ def certificate_parts(bench, folder, stack):
         ("{{ .Cert }}{{ .Key }}" + apart(".CA"), False, "CERTIFICATE"),
         ("{{ .Cert }}{{ .Key }}" + apart('join "" .CAChain'), False, "CERTIFICATE"),
     ):
-        own, texts = Folder(folder.path), []
+        own, texts = CaseDirectory(directory.path), []
         for _ in range(2):
             code = render(
                 bench,
@@ -469,7 +469,7 @@ def certificate_parts(bench, folder, stack):
             )  # fails unless the key is the certificate's
 
 
-def certificate_names(bench, folder, stack):
+def certificate_names(bench, directory, stack):
     """https://github.com/hashicorp/consul-template/issues/1687: the names come from queries, which have no responses in
     the first pass.
     One changes while the process runs, and one between two processes."""
@@ -478,32 +478,32 @@ def certificate_names(bench, folder, stack):
 
     def shown():
         return subprocess.run(
-            ["openssl", "x509", "-noout", "-text", "-in", folder / "out.txt"], capture_output=True, text=True
+            ["openssl", "x509", "-noout", "-text", "-in", directory / "out.txt"], capture_output=True, text=True
         ).stdout
 
     def issued():
         return len(vault("GET /v1/pki/certs?list=true")["data"]["keys"])
 
     before = issued()
-    folder.write("name", "a")
-    folder.write("other", "b")
-    process = render(bench, folder, stack, template)
+    directory.write("name", "a")
+    directory.write("other", "b")
+    process = render(bench, directory, stack, template)
     expect("the certificate has the first names", lambda: "DNS:ax." in shown() and "DNS:bx." in shown())
-    folder.write("other", "c")
+    directory.write("other", "c")
     expect("the certificate has the changed alternative name", lambda: "DNS:cx." in shown())
     end(process)
     for name in "a", "d":
-        folder.write("name", name)
-        if render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT) != 0 or f"DNS:{name}x." not in shown():
+        directory.write("name", name)
+        if render(bench, directory, stack, template, "-once").wait(cases.TIMEOUT) != 0 or f"DNS:{name}x." not in shown():
             raise Wrong(f"after a restart with the name {name} the certificate is {shown()}")
     if issued() - before != 3:
         raise Wrong(f"Vault has issued {issued() - before} certificates for three sets of names")
 
 
-def haproxy(bench, folder, stack):
+def haproxy(bench, directory, stack):
     """https://github.com/hashicorp/consul-template/issues/442: Debian's haproxy is reloaded with -sf, and the old processes end."""
-    stack.callback(end, bench.agent("live", folder))
-    folder.write(
+    stack.callback(end, bench.agent("live", directory))
+    directory.write(
         "in.tpl",
         "defaults\n mode http\n timeout client 5s\n timeout connect 5s\n timeout server 5s\n"
         'frontend f\n bind 127.0.0.1:8088\n http-request return status 200 content-type text/plain string {{ key "k" }}\n',
@@ -511,13 +511,13 @@ def haproxy(bench, folder, stack):
     command = "/usr/sbin/haproxy -f out.txt -D -q -p pid -sf $(cat pid 2>/dev/null) && cat pid >> pids"
     stack.callback(
         end,
-        folder.start(
+        directory.start(
             bench.program + ["-consul-addr", cases.ADDRESSES["live"], "-template", f"in.tpl:out.txt:{command}"], "a"
         ),
     )
 
     def pids():
-        return (folder.read("pids") or "").split()
+        return (directory.read("pids") or "").split()
 
     def runs(pid):
         return subprocess.run(["grep", "-qs", "^State:.[^Z]", f"/proc/{pid}/status"]).returncode == 0
@@ -558,13 +558,13 @@ def main():
     with tempfile.TemporaryDirectory(prefix="templates-") as root:
         bench = cases.Bench(os.path.abspath(sys.argv[1]), None, {"vault": shutil.which("vault")}, root)
         for name in names:
-            folder = Folder(root)
+            directory = CaseDirectory(root)
             try:
                 with contextlib.ExitStack() as stack:
-                    tests[name](bench, folder, stack)
+                    tests[name](bench, directory, stack)
             except (AssertionError, OSError, subprocess.SubprocessError) as wrong:
                 failed += 1
-                print(f"== {name}\n{wrong}\nstderr: {(folder.read('.a.err') or '')[-1000:]}", flush=True)
+                print(f"== {name}\n{wrong}\nstderr: {(directory.read('.a.err') or '')[-1000:]}", flush=True)
         for server in bench.servers:
             end(server)
     print(f"{len(names) - failed} passed, {failed} failed")

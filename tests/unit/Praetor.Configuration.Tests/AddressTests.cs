@@ -224,7 +224,7 @@ public sealed class AddressTests
     /// Bug: such a host, offline or in a sandbox, was rejected; Consul advertises its loopback address.
     /// </summary>
     [Fact]
-    public void A_machine_without_a_network_advertises_its_loopback_address()
+    public void A_host_without_a_network_advertises_its_loopback_address()
     {
         var machine = new ScriptedMachine();
         machine.Interfaces.RemoveAll(one => !one.IsLoopback);

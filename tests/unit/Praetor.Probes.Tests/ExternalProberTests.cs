@@ -23,7 +23,7 @@ public sealed class ExternalProberTests
     [InlineData(OtherServer)]
     public async Task Probe_of_a_server_address_is_denied_however_the_host_is_written(string host)
     {
-        await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
+        await using var server = new LocalServer(static _ => LocalServer.Response("200 OK", ""));
         var target = $"{host}:{server.Address.Split(':')[1]}";
 
         foreach (
@@ -47,7 +47,7 @@ public sealed class ExternalProberTests
     public async Task Redirect_cannot_leave_the_allowed_networks()
     {
         await using var server = new LocalServer(static _ =>
-            LocalServer.Answer("302 Found\r\nLocation: http://127.0.0.2/", "")
+            LocalServer.Response("302 Found\r\nLocation: http://127.0.0.2/", "")
         );
 
         var result = await ProbeAsync(new() { Http = $"http://{server.Address}" }, "127.0.0.1/32");

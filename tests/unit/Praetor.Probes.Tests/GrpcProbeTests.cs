@@ -93,7 +93,7 @@ public sealed class GrpcProbeTests
     }
 
     [Fact]
-    public async Task An_empty_host_is_this_machine()
+    public async Task An_empty_host_is_the_local_host()
     {
         var (_, output) = await Probing.RunAsync(
             new GrpcProbe(TimeProvider.System, static () => null),

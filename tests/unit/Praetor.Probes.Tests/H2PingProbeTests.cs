@@ -39,7 +39,7 @@ public sealed class H2PingProbeTests
     [Fact]
     public async Task A_server_that_does_not_use_http2_is_critical()
     {
-        await using var server = new LocalServer(static _ => LocalServer.Answer("400 Bad Request", ""));
+        await using var server = new LocalServer(static _ => LocalServer.Response("400 Bad Request", ""));
         var type = new CheckType { H2Ping = server.Address, H2PingUseTls = false };
         Assert.Equal(
             (HealthStatus.Critical, "HTTP2 ping failed: http2: frame too large"),
@@ -86,12 +86,12 @@ public sealed class H2PingProbeTests
                 [.. settings, .. goAway],
                 ping,
             ],
-            static bytes => Http2Ping.SendAsync(new AnsweringStream(bytes), CancellationToken.None)
+            static bytes => Http2Ping.SendAsync(new RespondingStream(bytes), CancellationToken.None)
         );
     }
 
     /// <summary>Reads from given bytes, and takes whatever is written.</summary>
-    private sealed class AnsweringStream(byte[] response) : MemoryStream(response)
+    private sealed class RespondingStream(byte[] response) : MemoryStream(response)
     {
         public override ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer,

@@ -15,7 +15,7 @@ public sealed class HttpCheckRequestTests
     [InlineData("{}", "POST")]
     public async Task Headers_about_the_content_are_sent_with_and_without_a_body(string body, string method)
     {
-        await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
+        await using var server = new LocalServer(static _ => LocalServer.Response("200 OK", ""));
         var type = new CheckType
         {
             Http = $"http://{server.Address}/",
@@ -64,7 +64,7 @@ public sealed class HttpCheckRequestTests
     [Fact]
     public async Task Authorization_is_sent_after_a_redirect_to_the_same_host_and_to_no_other()
     {
-        await using var other = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
+        await using var other = new LocalServer(static _ => LocalServer.Response("200 OK", ""));
         foreach (var (host, isSent) in new[] { ("127.0.0.1", true), ("localhost", false) })
         {
             var port = other.Address.Split(':')[1];
@@ -84,10 +84,10 @@ public sealed class HttpCheckRequestTests
     [Fact]
     public async Task A_redirect_from_https_to_http_is_followed()
     {
-        await using var plain = new LocalServer(static _ => LocalServer.Answer("200 OK", "plain"));
+        await using var plain = new LocalServer(static _ => LocalServer.Response("200 OK", "plain"));
         await using var server = new TlsServer("web.internal", TimeSpan.FromDays(10))
         {
-            Answer = Redirect("302 Found", $"http://{plain.Address}/"),
+            Response = Redirect("302 Found", $"http://{plain.Address}/"),
         };
         var type = new CheckType { Http = $"https://{server.Address}/", TlsSkipVerify = true };
         Assert.Equal(
@@ -111,7 +111,7 @@ public sealed class HttpCheckRequestTests
         await using var server = new LocalServer(request =>
             request.Contains(" /from ", StringComparison.Ordinal)
                 ? Redirect(status, "/to")
-                : LocalServer.Answer("200 OK", "")
+                : LocalServer.Response("200 OK", "")
         );
         var type = new CheckType
         {
@@ -169,7 +169,7 @@ public sealed class HttpCheckRequestTests
     [Fact]
     public async Task Empty_Accept_header_selects_the_default()
     {
-        await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
+        await using var server = new LocalServer(static _ => LocalServer.Response("200 OK", ""));
         await Probing.RunAsync(_probe, new() { Http = $"http://{server.Address}/", Header = Headers(("Accept", "")) });
         Assert.Contains("Accept: text/plain, text/*, */*\r\n", server.Request, StringComparison.Ordinal);
     }
@@ -196,7 +196,7 @@ public sealed class HttpCheckRequestTests
         request =>
             request.StartsWith("GET /from ", StringComparison.Ordinal)
                 ? Redirect("302 Found", location)
-                : LocalServer.Answer("200 OK", "");
+                : LocalServer.Response("200 OK", "");
 
     private static string Redirect(string status, string location) =>
         $"HTTP/1.1 {status}\r\nConnection: close\r\nLocation: {location}\r\nContent-Length: 0\r\n\r\n";

@@ -18,7 +18,7 @@ public sealed class HttpProbeTests
     public async Task HTTP_status_decides_the_result_and_the_output_quotes_the_response(string response, string status)
     {
         await using var server = new LocalServer(_ =>
-            LocalServer.Answer(response, response.StartsWith("204", StringComparison.Ordinal) ? "" : "fine")
+            LocalServer.Response(response, response.StartsWith("204", StringComparison.Ordinal) ? "" : "fine")
         );
         var type = new CheckType { Http = $"http://{server.Address}/health" };
         var (found, output) = await Probing.RunAsync(_probe, type);
@@ -32,7 +32,7 @@ public sealed class HttpProbeTests
         await using var server = new LocalServer(static request =>
             request.StartsWith("GET /from ", StringComparison.Ordinal)
                 ? "HTTP/1.1 302 Found\r\nConnection: close\r\nLocation: /to\r\nContent-Length: 0\r\n\r\n"
-                : LocalServer.Answer("200 OK", "")
+                : LocalServer.Response("200 OK", "")
         );
         var type = new CheckType { Http = $"http://:{new Uri($"http://{server.Address}").Port}/from" };
 
@@ -42,7 +42,7 @@ public sealed class HttpProbeTests
     [Fact]
     public async Task Method_headers_and_body_are_sent_as_the_check_says()
     {
-        await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
+        await using var server = new LocalServer(static _ => LocalServer.Response("200 OK", ""));
         await Probing.RunAsync(
             _probe,
             new CheckType
@@ -73,7 +73,7 @@ public sealed class HttpProbeTests
         await using var server = new LocalServer(static request =>
             request.StartsWith("GET /from ", StringComparison.Ordinal)
                 ? "HTTP/1.1 302 Found\r\nConnection: close\r\nLocation: /to\r\nContent-Length: 0\r\n\r\n"
-                : LocalServer.Answer("200 OK", "there")
+                : LocalServer.Response("200 OK", "there")
         );
         var type = new CheckType { Http = $"http://{server.Address}/from" };
         Assert.Equal(HealthStatus.Passing, (await Probing.RunAsync(_probe, type)).Status);
@@ -87,7 +87,7 @@ public sealed class HttpProbeTests
     public async Task Long_response_is_cut_to_its_end()
     {
         await using var server = new LocalServer(static _ =>
-            LocalServer.Answer("200 OK", new string('a', 9_000) + "end")
+            LocalServer.Response("200 OK", new string('a', 9_000) + "end")
         );
         var (_, output) = await Probing.RunAsync(_probe, new CheckType { Http = $"http://{server.Address}/" }, 5);
         Assert.EndsWith("Output: aaend", output, StringComparison.Ordinal);

@@ -29,7 +29,7 @@ internal sealed partial class LocalServer : IAsyncDisposable
     /// <summary>
     /// A response with a length. The server closes each connection, and the client must not send another request on it.
     /// </summary>
-    public static string Answer(string status, string body) =>
+    public static string Response(string status, string body) =>
         $"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {Encoding.UTF8.GetByteCount(body)}\r\n\r\n{body}";
 
     public async ValueTask DisposeAsync()

@@ -36,7 +36,7 @@ internal sealed class TlsServer : IAsyncDisposable
     public string AskedFor { get; private set; } = "";
 
     /// <summary>The response to each request.</summary>
-    public string Answer { get; init; } = LocalServer.Answer("200 OK", "fine");
+    public string Response { get; init; } = LocalServer.Response("200 OK", "fine");
 
     /// <summary>The head of the last request.</summary>
     public string Request { get; private set; } = "";
@@ -101,7 +101,7 @@ internal sealed class TlsServer : IAsyncDisposable
             var buffer = new byte[8192];
             var length = await tls.ReadAsync(buffer, _stopping.Token);
             Request = Encoding.UTF8.GetString(buffer, 0, length);
-            await tls.WriteAsync(Encoding.UTF8.GetBytes(Answer), _stopping.Token);
+            await tls.WriteAsync(Encoding.UTF8.GetBytes(Response), _stopping.Token);
         }
         catch (Exception failure) when (failure is IOException or AuthenticationException)
         {

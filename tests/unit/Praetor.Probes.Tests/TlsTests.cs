@@ -132,7 +132,7 @@ public sealed class TlsTests
     [InlineData(false)]
     public async Task Server_without_TLS_is_critical_with_the_handshake_error_of_Go(bool isHttp)
     {
-        await using var server = new LocalServer(static _ => LocalServer.Answer("400 Bad Request", ""));
+        await using var server = new LocalServer(static _ => LocalServer.Response("400 Bad Request", ""));
         var (probe, type) = isHttp
             ? (
                 (ICheckProbe)new HttpProbe(TimeProvider.System, static () => null),

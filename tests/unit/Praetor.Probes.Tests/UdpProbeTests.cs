@@ -29,7 +29,7 @@ public sealed class UdpProbeTests
     }
 
     [Fact]
-    public async Task An_empty_host_is_this_machine()
+    public async Task An_empty_host_is_the_local_host()
     {
         using var server = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
         var type = new CheckType

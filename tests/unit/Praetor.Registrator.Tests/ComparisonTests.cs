@@ -275,7 +275,7 @@ public sealed class ComparisonTests
     [InlineData("engine:dock-2:/var/lib/docker", false, "")]
     [InlineData("engine:renamed:/var/lib/docker", true, $"-{Id}")]
     [InlineData("second", true, "")]
-    public void Service_of_another_owner_is_removed_only_if_the_machine_was_renamed(
+    public void Service_of_another_owner_is_removed_only_if_the_node_was_renamed(
         string owner,
         bool hasContainer,
         string changes

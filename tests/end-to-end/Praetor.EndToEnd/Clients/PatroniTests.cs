@@ -10,7 +10,7 @@ namespace Praetor.EndToEnd.Clients;
 public sealed class PatroniTests
 {
     [Fact]
-    public async Task Patroni_elects_a_leader_and_another_one_when_its_machine_dies()
+    public async Task Patroni_elects_a_leader_and_another_one_when_its_host_dies()
     {
         await using var agent = new AgentProcess(static _ => new JsonObject { ["session_ttl_min"] = "5s" });
         await agent.StartAsync();

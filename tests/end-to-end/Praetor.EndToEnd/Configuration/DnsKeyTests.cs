@@ -51,7 +51,7 @@ public sealed class DnsKeyTests
         });
         await Task.WhenAll(other.StartAsync(), asked.StartAsync());
         await RegisterAsync(other, "10.0.0.1");
-        await Eventually.HoldsAsync("DNS has the instance", IsAnsweredAsync, static it => it);
+        await Eventually.HoldsAsync("DNS has the instance", RespondsAsync, static it => it);
 
         await other.KillAsync();
         await Eventually.HoldsAsync(
@@ -60,9 +60,9 @@ public sealed class DnsKeyTests
             static leader => !leader.Contains(':', StringComparison.Ordinal)
         );
 
-        Assert.Equal(allowStale, await IsAnsweredAsync());
+        Assert.Equal(allowStale, await RespondsAsync());
 
-        async Task<bool> IsAnsweredAsync() =>
+        async Task<bool> RespondsAsync() =>
             await Dig.ShortAsync(asked.DnsPort, "web.service.consul", "A") is ["10.0.0.1"];
     }
 

@@ -14,12 +14,12 @@ public sealed class ResolverTests
     private const int InstanceCount = 60;
 
     [Fact]
-    public Task Unbound_and_the_agent_forward_DNS_queries_to_each_other() => AnswerForEachOtherAsync(StartUnbound);
+    public Task Unbound_and_the_agent_forward_DNS_queries_to_each_other() => ForwardToEachOtherAsync(StartUnbound);
 
     [Fact]
-    public Task Dnsmasq_and_the_agent_forward_DNS_queries_to_each_other() => AnswerForEachOtherAsync(StartDnsmasq);
+    public Task Dnsmasq_and_the_agent_forward_DNS_queries_to_each_other() => ForwardToEachOtherAsync(StartDnsmasq);
 
-    private static async Task AnswerForEachOtherAsync(Func<AgentProcess, int, Program> start)
+    private static async Task ForwardToEachOtherAsync(Func<AgentProcess, int, Program> start)
     {
         var port = Ports.Free();
         await using var agent = new AgentProcess(_ => new JsonObject

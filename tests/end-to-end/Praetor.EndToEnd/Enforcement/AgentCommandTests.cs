@@ -2,7 +2,7 @@ namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>Agent commands that are given at a server for a client agent, under the default policy deny.</summary>
 [Collection(nameof(GuardedEstate))]
-public sealed class AgentCommandTests(GuardedEstate estate)
+public sealed class AgentCommandTests(GuardedEstate cluster)
 {
     private const string Management = TokenRequests.Management;
 
@@ -11,24 +11,24 @@ public sealed class AgentCommandTests(GuardedEstate estate)
     {
         const string Kiosk = "'ServiceID':'kiosk-1','ServiceName':'kiosk'";
         const string Health = "GET /v1/health/service/kiosk";
-        var own = await estate.Server.IssueAsync("service:write:kiosk");
-        var stranger = await estate.Server.IssueAsync("service:write:other", "node:read:gamma");
+        var own = await cluster.Server.IssueAsync("service:write:kiosk");
+        var unauthorized = await cluster.Server.IssueAsync("service:write:other", "node:read:gamma");
 
         Assert.True((await SubmitAsync(Management, "register", Kiosk)).Has("has no ACL token"));
         await SucceedsAsync("register", $"{Kiosk},'ServiceToken':'{own.Secret}'");
         Assert.True(
-            (await SubmitAsync(stranger.Secret, "deregister", "'ServiceID':'kiosk-1','ServiceName':'other'")).Has(
+            (await SubmitAsync(unauthorized.Secret, "deregister", "'ServiceID':'kiosk-1','ServiceName':'other'")).Has(
                 "Unknown service ID"
             )
         );
 
         await SucceedsAsync("set-weights", Kiosk + ",'Weights':{'Passing':54321}");
         await SucceedsAsync("start-maintenance", Kiosk + ",'Reason':'new disk'");
-        await estate.Server.UntilAsync(Management, Health, static it => it.Has("54321") && it.Has("new disk"));
+        await cluster.Server.UntilAsync(Management, Health, static it => it.Has("54321") && it.Has("new disk"));
 
-        await estate.Server.RevokeAsync(own);
+        await cluster.Server.RevokeAsync(own);
         await SucceedsAsync("deregister", Kiosk);
-        await estate.Server.UntilAsync(Management, Health, static it => !it.Has("kiosk"));
+        await cluster.Server.UntilAsync(Management, Health, static it => !it.Has("kiosk"));
     }
 
     [Fact]
@@ -36,17 +36,17 @@ public sealed class AgentCommandTests(GuardedEstate estate)
     {
         const string Health = "GET /v1/health/node/gamma";
         await SucceedsAsync("start-maintenance", "'Reason':'new kernel'");
-        await estate.Server.UntilAsync(Management, Health, static it => it.Has("new kernel"));
+        await cluster.Server.UntilAsync(Management, Health, static it => it.Has("new kernel"));
 
         await SucceedsAsync("end-maintenance", "'Reason':''");
-        await estate.Server.UntilAsync(Management, Health, static it => !it.Has("new kernel"));
+        await cluster.Server.UntilAsync(Management, Health, static it => !it.Has("new kernel"));
     }
 
     private async Task SucceedsAsync(string action, string fields) =>
         Assert.Equal("true", (await SubmitAsync(Management, action, fields)).Text.Trim());
 
     private Task<Reply> SubmitAsync(string token, string action, string fields) =>
-        estate.Server.SendAsync(
+        cluster.Server.SendAsync(
             token,
             "PUT /v1/praetor/agent-command",
             $"{{'Action':'{action}','Node':'gamma',{fields}}}"

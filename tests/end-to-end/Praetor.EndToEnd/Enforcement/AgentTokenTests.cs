@@ -4,26 +4,26 @@ namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>The tokens that an agent uses itself.</summary>
 [Collection(nameof(GuardedEstate))]
-public sealed class AgentTokenTests(GuardedEstate estate)
+public sealed class AgentTokenTests(GuardedEstate cluster)
 {
     private const string Management = TokenRequests.Management;
 
     [Fact]
     public async Task DNS_uses_its_own_token_and_otherwise_the_default_token()
     {
-        var (agent, reader) = (estate.Client, await estate.Server.IssueAsync("node:read:ext", "service:read:billing"));
-        Assert.Equal(0, await AnsweredAsync());
+        var (agent, reader) = (cluster.Client, await cluster.Server.IssueAsync("node:read:ext", "service:read:billing"));
+        Assert.Equal(0, await CountResponsesAsync());
         await SetAsync(agent, "default", reader.Secret);
-        Assert.Equal(4, await AnsweredAsync());
+        Assert.Equal(4, await CountResponsesAsync());
         await SetAsync(agent, "dns", "anonymous");
-        Assert.Equal(0, await AnsweredAsync());
+        Assert.Equal(0, await CountResponsesAsync());
         await SetAsync(agent, "default", "");
         await SetAsync(agent, "dns", reader.Secret);
-        Assert.Equal(4, await AnsweredAsync());
-        await estate.Server.ChangeAsync(reader);
-        Assert.Equal(0, await AnsweredAsync());
+        Assert.Equal(4, await CountResponsesAsync());
+        await cluster.Server.ChangeAsync(reader);
+        Assert.Equal(0, await CountResponsesAsync());
 
-        async Task<int> AnsweredAsync() =>
+        async Task<int> CountResponsesAsync() =>
             (
                 await Dig.ShortAsync(
                     agent.DnsPort,
@@ -39,19 +39,19 @@ public sealed class AgentTokenTests(GuardedEstate estate)
     [Fact]
     public async Task Change_stream_that_uses_the_default_token_is_reset_when_that_token_is_cleared()
     {
-        var reader = await estate.Server.IssueAsync("key:read:vault/key");
-        await SetAsync(estate.Client, "default", reader.Secret);
-        using var stream = new EventStream(await estate.Client.OpenAsync("", "GET /v1/praetor/watch?prefix=vault/"));
+        var reader = await cluster.Server.IssueAsync("key:read:vault/key");
+        await SetAsync(cluster.Client, "default", reader.Secret);
+        using var stream = new EventStream(await cluster.Client.OpenAsync("", "GET /v1/praetor/watch?prefix=vault/"));
         Assert.Equal(["reset", "state", "synced"], (await stream.ReadUntilAsync("synced")).Select(it => it.Name));
 
-        await SetAsync(estate.Client, "default", "");
+        await SetAsync(cluster.Client, "default", "");
 
         Assert.Equal(["reset", "synced"], (await stream.ReadUntilAsync("synced")).Select(it => it.Name));
     }
 
     [Fact]
     public Task Config_entries_are_replicated_with_the_replication_token() =>
-        estate.Secondary.UntilAsync(
+        cluster.Secondary.UntilAsync(
             Management,
             "GET /v1/config/service-defaults/billing",
             static it => it.Status == 200
@@ -60,14 +60,14 @@ public sealed class AgentTokenTests(GuardedEstate estate)
     [Fact]
     public async Task Service_is_removed_with_the_token_of_the_agent_when_its_own_is_deleted()
     {
-        var token = await estate.Server.IssueAsync("service:write:job");
-        await estate.Client.SendAsync(token.Secret, "PUT /v1/agent/service/register", "{'Name':'job'}");
-        await estate.Server.UntilAsync(Management, "GET /v1/catalog/service/job", static it => it.Has("gamma"));
+        var token = await cluster.Server.IssueAsync("service:write:job");
+        await cluster.Client.SendAsync(token.Secret, "PUT /v1/agent/service/register", "{'Name':'job'}");
+        await cluster.Server.UntilAsync(Management, "GET /v1/catalog/service/job", static it => it.Has("gamma"));
 
-        await estate.Server.RevokeAsync(token);
-        await estate.Client.ManageAsync("PUT /v1/agent/service/deregister/job");
+        await cluster.Server.RevokeAsync(token);
+        await cluster.Client.ManageAsync("PUT /v1/agent/service/deregister/job");
 
-        await estate.Server.UntilAsync(Management, "GET /v1/catalog/service/job", static it => it.Text == "[]");
+        await cluster.Server.UntilAsync(Management, "GET /v1/catalog/service/job", static it => it.Text == "[]");
     }
 
     [Fact]

@@ -4,7 +4,7 @@ namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>What an agent keeps or streams for a token follows a change of that token.</summary>
 [Collection(nameof(GuardedEstate))]
-public sealed class ChangedTokenTests(GuardedEstate estate)
+public sealed class ChangedTokenTests(GuardedEstate cluster)
 {
     private static readonly string[] Kept =
     [
@@ -17,36 +17,36 @@ public sealed class ChangedTokenTests(GuardedEstate estate)
     [Fact]
     public async Task Change_stream_starts_again_with_new_permissions_and_closes_with_its_token()
     {
-        var token = await estate.Server.IssueAsync("key:read:vault/key");
+        var token = await cluster.Server.IssueAsync("key:read:vault/key");
         using var stream = new EventStream(
-            await estate.Client.OpenAsync(token.Secret, "GET /v1/praetor/watch?prefix=vault/")
+            await cluster.Client.OpenAsync(token.Secret, "GET /v1/praetor/watch?prefix=vault/")
         );
         Assert.Equal(["reset", "state", "synced"], (await stream.ReadUntilAsync("synced")).Select(it => it.Name));
 
-        await estate.Server.ChangeAsync(token, "key:read:other");
+        await cluster.Server.ChangeAsync(token, "key:read:other");
         var events = await stream.ReadUntilAsync("synced");
         Assert.Equal(["reset", "synced"], events.Select(it => it.Name));
         Assert.Equal("permissions", (string?)events[0].Data["Reason"]);
 
-        await estate.Server.RevokeAsync(token);
+        await cluster.Server.RevokeAsync(token);
         Assert.Equal("token-not-found", (string?)Assert.Single(await stream.ReadUntilAsync("the end")).Data["Code"]);
     }
 
     [Fact]
     public async Task Caches_and_subscriptions_follow_the_rules_and_the_deletion_of_a_token()
     {
-        var token = await estate.Server.IssueAsync("node:read:*", "service:read:*");
+        var token = await cluster.Server.IssueAsync("node:read:*", "service:read:*");
         await AllAsync(static it => it.Has("10.9.8.7"));
 
-        await estate.Server.ChangeAsync(token, "node:read:*");
+        await cluster.Server.ChangeAsync(token, "node:read:*");
         await AllAsync(static it => it.Status == 200 && !it.Has("10.9.8.7"));
 
-        await estate.Server.RevokeAsync(token);
+        await cluster.Server.RevokeAsync(token);
         await AllAsync(static it => it.Status == 403);
 
         Task AllAsync(Func<Reply, bool> isWanted) =>
             Task.WhenAll(
-                from agent in new[] { estate.Server, estate.Client }
+                from agent in new[] { cluster.Server, cluster.Client }
                 from path in Kept
                 select agent.UntilAsync(token.Secret, $"GET /v1/{path}", isWanted)
             );
@@ -57,11 +57,11 @@ public sealed class ChangedTokenTests(GuardedEstate estate)
     [InlineData("metrics/stream")]
     public async Task Stream_ends_when_its_token_loses_the_permission(string path)
     {
-        var token = await estate.Server.IssueAsync("agent:read:*");
-        using var stream = await estate.Server.OpenAsync(token.Secret, $"GET /v1/agent/{path}");
+        var token = await cluster.Server.IssueAsync("agent:read:*");
+        using var stream = await cluster.Server.OpenAsync(token.Secret, $"GET /v1/agent/{path}");
         stream.EnsureSuccessStatusCode();
 
-        await estate.Server.ChangeAsync(token);
+        await cluster.Server.ChangeAsync(token);
 
         await stream.Content.ReadAsStringAsync().WaitAsync(TimeSpan.FromSeconds(60));
     }
@@ -69,7 +69,7 @@ public sealed class ChangedTokenTests(GuardedEstate estate)
     [Fact]
     public async Task Waits_for_a_local_service_and_for_events_end_when_the_token_is_deleted()
     {
-        var server = estate.Server;
+        var server = cluster.Server;
         var token = await server.IssueAsync("service:read:*", "event:read:*");
         var hash = (await server.ManageAsync("GET /v1/agent/service/shop"))["ContentHash"];
         var waits = Task.WhenAll(

@@ -26,7 +26,7 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
         "Node matches `(a?){1000}(b?){1000}`",
     ];
 
-    private static readonly Dictionary<string, (string Name, string Type)> Questions = new()
+    private static readonly Dictionary<string, (string Name, string Type)> DnsQueries = new()
     {
         ["Nothing"] = ("a.b.c.d.consul", "A"),
         ["Service"] = ("web.service.consul", "SRV"),
@@ -51,7 +51,7 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
             ),
             .. GrpcPaths().Select(path => Call(path, () => CallGrpcAsync(path))),
             .. Declared("Praetor.Dns/Questions/Lookup.cs", @"sealed record (\w+)")
-                .Select(kind => Call(kind, () => RequestAsync(Questions[kind]))),
+                .Select(kind => Call(kind, () => RequestAsync(DnsQueries[kind]))),
         ];
 
     private static (string, Func<Task>) Call(string name, Func<Task> send) => (name, send);

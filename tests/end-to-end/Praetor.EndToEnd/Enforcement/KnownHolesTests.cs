@@ -7,18 +7,18 @@ namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>Published vulnerabilities of Consul and Nacos, and others of the same classes.</summary>
 [Collection(nameof(GuardedEstate))]
-public sealed class KnownHolesTests(GuardedEstate estate)
+public sealed class KnownHolesTests(GuardedEstate cluster)
 {
     private const string Management = TokenRequests.Management;
 
-    private AgentProcess Server => estate.Server;
+    private AgentProcess Server => cluster.Server;
 
     [Fact]
     public async Task Cached_leaf_certificate_is_denied_to_a_client_without_permission()
     {
         const string Call = "GET /v1/agent/connect/ca/leaf/cached";
-        await estate.Client.ManageAsync(Call);
-        Assert.Equal(403, (await estate.Client.SendAsync("", Call)).Status);
+        await cluster.Client.ManageAsync(Call);
+        Assert.Equal(403, (await cluster.Client.SendAsync("", Call)).Status);
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
             "POST /v1/query",
             $"{{'Name':'delegated','Token':'{Management}','Service':{{'Service':'a'}}}}"
         );
-        foreach (var agent in new[] { Server, estate.Client })
+        foreach (var agent in new[] { Server, cluster.Client })
         {
             var seen = new StringBuilder();
             seen.Append(await agent.SendAsync("", $"GET /v1/kv/a?token={unknown}"));
@@ -74,7 +74,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     [InlineData("00000000-0000-0000-0000-000000000001")]
     public async Task Well_known_strings_are_not_accepted_as_tokens_as_in_Consul_CVE_2019_8336_and_Nacos(string secret)
     {
-        foreach (var agent in new[] { Server, estate.Client, estate.Secondary })
+        foreach (var agent in new[] { Server, cluster.Client, cluster.Secondary })
         {
             Assert.NotEqual(200, (await agent.SendAsync(secret, "GET /v1/agent/self")).Status);
         }
@@ -109,24 +109,24 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     public async Task Key_list_policy_applies_to_all_three_ways_of_listing()
     {
         var (reader, lister) = (await Server.IssueAsync("key:read:a*"), await Server.IssueAsync("key:list:a*"));
-        await estate.Secondary.ManageAsync("PUT /v1/kv/a/listed");
+        await cluster.Secondary.ManageAsync("PUT /v1/kv/a/listed");
         (string Call, string Body)[] ways =
         [
             ("GET /v1/kv/a?keys", ""),
             ("GET /v1/kv/a?recurse", ""),
             ("PUT /v1/txn", "[{'KV':{'Verb':'get-tree','Key':'a'}}]"),
         ];
-        await estate.Secondary.UntilAsync(reader.Secret, "GET /v1/kv/a/listed", static it => it.Status == 200);
+        await cluster.Secondary.UntilAsync(reader.Secret, "GET /v1/kv/a/listed", static it => it.Status == 200);
         foreach (var (call, body) in ways)
         {
-            await estate.Secondary.UntilAsync(lister.Secret, call, static it => it.Has("listed"), body);
-            (await estate.Secondary.SendAsync(reader.Secret, call, body)).AssertLacks("key:list", "a");
+            await cluster.Secondary.UntilAsync(lister.Secret, call, static it => it.Has("listed"), body);
+            (await cluster.Secondary.SendAsync(reader.Secret, call, body)).AssertLacks("key:list", "a");
         }
     }
 
     [Fact]
     public async Task Consul_CVE_2020_7955_health_of_local_services_needs_a_token() =>
-        (await estate.Client.SendAsync("", "GET /v1/agent/health/service/id/shop?format=text")).AssertLacks(
+        (await cluster.Client.SendAsync("", "GET /v1/agent/health/service/id/shop?format=text")).AssertLacks(
             "service:read",
             "shop"
         );
@@ -144,13 +144,13 @@ public sealed class KnownHolesTests(GuardedEstate estate)
             "{'Local':true,'Policies':[{'Name':'global-management'}]}"
         );
 
-        Assert.Equal(403, (await estate.Secondary.SendAsync(local["SecretID"], "PUT /v1/kv/a")).Status);
+        Assert.Equal(403, (await cluster.Secondary.SendAsync(local["SecretID"], "PUT /v1/kv/a")).Status);
         Assert.Equal(403, (await Server.SendAsync(local["SecretID"], "PUT /v1/kv/a?dc=dc2")).Status);
-        Assert.Equal(403, (await estate.Secondary.SendAsync(estate.Invalid["local"], "PUT /v1/kv/a?dc=dc1")).Status);
+        Assert.Equal(403, (await cluster.Secondary.SendAsync(cluster.Invalid["local"], "PUT /v1/kv/a?dc=dc1")).Status);
         Assert.Equal(
             403,
             (
-                await estate.Secondary.SendAsync(estate.Invalid["local"], "DELETE /v1/config/service-defaults/billing")
+                await cluster.Secondary.SendAsync(cluster.Invalid["local"], "DELETE /v1/config/service-defaults/billing")
             ).Status
         );
     }
@@ -163,7 +163,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
             "{'Service':'mine','Kind':'connect-proxy','Port':1,'Proxy':{'DestinationServiceName':'billing'}}";
 
         (
-            await estate.Calls.SendAsync(
+            await cluster.Calls.SendAsync(
                 token.Secret,
                 "Txn.Apply",
                 $"{{'Ops':[{{'Service':{{'Verb':'set','Node':'ext','Service':{Proxy}}}}}]}}"
@@ -213,7 +213,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         string shown
     )
     {
-        var (client, token) = (estate.Client, await Server.IssueAsync("service:write:mine", right));
+        var (client, token) = (cluster.Client, await Server.IssueAsync("service:write:mine", right));
         await client.ManageAsync(
             "PUT /v1/agent/service/register",
             "{'Name':'ledger','Check':{'CheckID':'ledger','TTL':'1h'}}"
@@ -364,7 +364,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     [InlineData("discovery-chain/a", "POST")]
     public async Task Large_request_is_denied_before_its_body_is_sent(string path, string method = "PUT")
     {
-        foreach (var agent in new[] { Server, estate.Client })
+        foreach (var agent in new[] { Server, cluster.Client })
         {
             Assert.Equal("403", await StatusAsync(agent, $"{method} /v1/{path}", "Content-Length: 400000"));
             Assert.Equal(
@@ -387,7 +387,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
             await Server.ManageAsync("PUT /v1/acl/token", "{'NodeIdentities':[{'NodeName':'far','Datacenter':'dc2'}]}")
         )["SecretID"];
 
-        await estate.Client.UntilAsync(
+        await cluster.Client.UntilAsync(
             there,
             "PUT /v1/catalog/register?dc=dc2",
             static it => it.Status == 200,
@@ -396,14 +396,14 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         Assert.Equal(
             "403",
             await StatusAsync(
-                estate.Client,
+                cluster.Client,
                 $"PUT /v1/catalog/register?dc=dc2&token={none.Secret}",
                 "Content-Length: 400000"
             )
         );
         Assert.True(
             (
-                await estate.Client.SendAsync(there, "GET /v1/acl/explain?dc=dc2&resource=node&name=far&access=write")
+                await cluster.Client.SendAsync(there, "GET /v1/acl/explain?dc=dc2&resource=node&name=far&access=write")
             ).Has("allows node:write")
         );
     }
@@ -421,7 +421,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         Assert.Equal(
             "200",
             await StatusAsync(
-                estate.Client,
+                cluster.Client,
                 $"PUT /v1/catalog/deregister?token={token}",
                 "Transfer-Encoding: chunked",
                 $"{body.Length:x}\r\n{body}\r\n0\r\n\r\n"
@@ -457,11 +457,11 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     public async Task Large_value_is_accepted_by_a_client_agent_as_soon_as_the_permission_is_granted()
     {
         var (token, value) = (await Server.IssueAsync(), new string('v', 100_000));
-        (await estate.Client.SendAsync(token.Secret, "PUT /v1/kv/large", value)).AssertLacks("key:write", "large");
+        (await cluster.Client.SendAsync(token.Secret, "PUT /v1/kv/large", value)).AssertLacks("key:write", "large");
 
         await Server.ChangeAsync(token, "key:write:large");
 
-        Assert.Equal(200, (await estate.Client.SendAsync(token.Secret, "PUT /v1/kv/large", value)).Status);
+        Assert.Equal(200, (await cluster.Client.SendAsync(token.Secret, "PUT /v1/kv/large", value)).Status);
     }
 
     [Theory]

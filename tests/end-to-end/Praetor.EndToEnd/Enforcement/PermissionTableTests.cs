@@ -10,7 +10,7 @@ namespace Praetor.EndToEnd.Enforcement;
 /// with only the needed permissions, and a management token.
 /// </summary>
 [Collection(nameof(GuardedEstate))]
-public sealed partial class PermissionTableTests(GuardedEstate estate)
+public sealed partial class PermissionTableTests(GuardedEstate cluster)
 {
     private static readonly string[] Writable =
     [
@@ -66,14 +66,14 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
 
     [Fact]
     public Task HTTP_routes_of_a_server_need_exactly_their_permissions() =>
-        CheckAsync(estate.Server, "alpha", isHttp: true);
+        CheckAsync(cluster.Server, "alpha", isHttp: true);
 
     [Fact]
     public Task HTTP_routes_of_a_client_agent_need_exactly_their_permissions() =>
-        CheckAsync(estate.Client, "gamma", isHttp: true);
+        CheckAsync(cluster.Client, "gamma", isHttp: true);
 
     [Fact]
-    public Task RPC_methods_need_exactly_their_permissions() => CheckAsync(estate.Server, "alpha", isHttp: false);
+    public Task RPC_methods_need_exactly_their_permissions() => CheckAsync(cluster.Server, "alpha", isHttp: false);
 
     private async Task CheckAsync(AgentProcess agent, string node, bool isHttp)
     {
@@ -120,7 +120,7 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
             Expect(row, $"without {right}", reply, IsRejected(row, reply) && saysWhy);
         }
 
-        foreach (var (kind, secret) in estate.Invalid)
+        foreach (var (kind, secret) in cluster.Invalid)
         {
             var reply = await SendAsync(agent, row, secret);
             Expect(
@@ -176,13 +176,13 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
     }
 
     private Task<Reply> SendAsync(AgentProcess agent, PermissionRow row, string secret) =>
-        row.IsHttp ? agent.SendAsync(secret, row.Call, row.Body) : estate.Calls.SendAsync(secret, row.Call, row.Body);
+        row.IsHttp ? agent.SendAsync(secret, row.Call, row.Body) : cluster.Calls.SendAsync(secret, row.Call, row.Body);
 
     private async Task<string> SecretAsync(IEnumerable<string> permissions)
     {
         var key = string.Join(' ', permissions);
         return _secrets.GetValueOrDefault(key)
-            ?? (_secrets[key] = (await estate.Server.IssueAsync(permissions)).Secret);
+            ?? (_secrets[key] = (await cluster.Server.IssueAsync(permissions)).Secret);
     }
 
     private static Task<string[]> StateAsync(AgentProcess agent, string run) =>

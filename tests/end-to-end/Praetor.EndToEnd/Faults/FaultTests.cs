@@ -16,7 +16,7 @@ public sealed class FaultTests
     private const int Clients = 8;
 
     /// <summary>How many operations get a response during and after a fault. Half of them are writes.</summary>
-    private const int AnswersMin = 100;
+    private const int ResponsesMin = 100;
 
     /// <summary>After this time no further fault begins, but a full run has each kind once at least.</summary>
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(Setting("PRAETOR_FAULT_SECONDS", 10));
@@ -116,13 +116,13 @@ public sealed class FaultTests
     /// </summary>
     private static async Task GoesOnAsync(ClientLoad load, string when)
     {
-        var before = load.History.Answers;
+        var before = load.History.Responses;
         // In steps, each with its own deadline: the test demands progress, and no speed.
-        for (var wanted = AnswersMin / 10; wanted <= AnswersMin; wanted += AnswersMin / 10)
+        for (var wanted = ResponsesMin / 10; wanted <= ResponsesMin; wanted += ResponsesMin / 10)
         {
             await Eventually.HoldsAsync(
                 $"clients get responses {when}",
-                () => Task.FromResult(load.History.Answers - before),
+                () => Task.FromResult(load.History.Responses - before),
                 responses => responses >= wanted
             );
         }

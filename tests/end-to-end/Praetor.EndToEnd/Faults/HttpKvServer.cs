@@ -11,7 +11,7 @@ namespace Praetor.EndToEnd.Faults;
 internal sealed class HttpKvServer(AgentProcess server) : IKvServer
 {
     // A client that waits for a stopped server would do nothing else.
-    private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(3);
 
     public async Task<SeenKey?> ReadAsync(string key) =>
         await SendAsync(HttpMethod.Get, $"kv/{key}?consistent", "") switch
@@ -52,7 +52,7 @@ internal sealed class HttpKvServer(AgentProcess server) : IKvServer
 
     private async Task<(HttpStatusCode Status, string Body)?> SendAsync(HttpMethod method, string path, string body)
     {
-        using var timeout = new CancellationTokenSource(AnswerWithin);
+        using var timeout = new CancellationTokenSource(ResponseTimeout);
         using var request = new HttpRequestMessage(method, $"/v1/{path}") { Content = new StringContent(body) };
         try
         {

@@ -44,7 +44,7 @@ internal interface IPoolMember : IAsyncDisposable
 
     Task FireAsync(string name, string payload);
 
-    Task<SeenAnswers> QueryAsync(Question question);
+    Task<SeenResponses> QueryAsync(PoolQuery query);
 
     /// <summary>Sets a tag, and takes the others away where the member's program does so.</summary>
     Task SetTagAsync(string name, string value);
@@ -59,7 +59,7 @@ internal interface IPoolMember : IAsyncDisposable
 internal sealed record SeenMember(string Status, string Address, IReadOnlyDictionary<string, string> Tags);
 
 /// <summary>A query to a pool.</summary>
-internal sealed record Question(string Name, string Payload)
+internal sealed record PoolQuery(string Name, string Payload)
 {
     public int Relays { get; init; }
 
@@ -70,7 +70,7 @@ internal sealed record Question(string Name, string Payload)
 }
 
 /// <summary>What came of a query: the names of both, in order, and the responses.</summary>
-internal sealed record SeenAnswers(IReadOnlyList<string> Acks, SortedDictionary<string, string> Answers);
+internal sealed record SeenResponses(IReadOnlyList<string> Acks, SortedDictionary<string, string> Responses);
 
 /// <summary>What to do with keys.</summary>
 internal enum KeyChange

@@ -98,10 +98,10 @@ public sealed class MixedPoolTests
             // Gossip can miss a member by chance, and a query is not repeated.
             await pool.HoldsAsync(
                 $"all respond to {speaker.Name} with {relays} relays",
-                () => speaker.QueryAsync(new Question("who", "all") { Relays = relays }),
+                () => speaker.QueryAsync(new PoolQuery("who", "all") { Relays = relays }),
                 responses =>
                     responses.Acks.SequenceEqual(names)
-                    && responses.Answers.Values.SequenceEqual(names.Select(static it => $"answer from {it}"))
+                    && responses.Responses.Values.SequenceEqual(names.Select(static it => $"answer from {it}"))
             );
         }
     }

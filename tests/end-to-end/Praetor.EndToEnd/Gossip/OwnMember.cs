@@ -81,15 +81,15 @@ internal sealed class OwnMember : IPoolMember
 
     public Task FireAsync(string name, string payload) => DoAsync("event", name, payload);
 
-    public async Task<SeenAnswers> QueryAsync(Question question)
+    public async Task<SeenResponses> QueryAsync(PoolQuery query)
     {
         var response = await RequestAsync([
             "query",
-            question.Name,
-            question.Payload,
-            question.Relays.ToString(CultureInfo.InvariantCulture),
-            string.Join(',', question.Nodes),
-            .. question.Tags,
+            query.Name,
+            query.Payload,
+            query.Relays.ToString(CultureInfo.InvariantCulture),
+            string.Join(',', query.Nodes),
+            .. query.Tags,
         ]);
         Assert.Null(response["error"]);
         var responses = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -98,7 +98,7 @@ internal sealed class OwnMember : IPoolMember
             responses[from] = $"{payload}";
         }
 
-        return new SeenAnswers([.. response["acks"]!.AsArray().Select(ack => $"{ack}")], responses);
+        return new SeenResponses([.. response["acks"]!.AsArray().Select(ack => $"{ack}")], responses);
     }
 
     public Task SetTagAsync(string name, string value) => DoAsync("tag", name, value);

@@ -69,17 +69,17 @@ public sealed class PairTests
             static role => role == "web"
         );
 
-        var all = await one.QueryAsync(new Question("who", "me"));
+        var all = await one.QueryAsync(new PoolQuery("who", "me"));
         Assert.Equal(["one", "other"], all.Acks);
-        Assert.Equal(["answer from one", "answer from other"], all.Answers.Values);
+        Assert.Equal(["answer from one", "answer from other"], all.Responses.Values);
         Assert.Contains("query who me", other.Happened);
 
-        var byName = await one.QueryAsync(new Question("who", "named") { Nodes = [other.Name] });
+        var byName = await one.QueryAsync(new PoolQuery("who", "named") { Nodes = [other.Name] });
         Assert.Equal(["other"], byName.Acks);
-        Assert.Equal(["other"], byName.Answers.Keys);
+        Assert.Equal(["other"], byName.Responses.Keys);
 
-        var byTag = await one.QueryAsync(new Question("who", "tagged") { Tags = ["role=^d[a-c]$"] });
+        var byTag = await one.QueryAsync(new PoolQuery("who", "tagged") { Tags = ["role=^d[a-c]$"] });
         Assert.Equal(["other"], byTag.Acks);
-        Assert.Equal(["other"], byTag.Answers.Keys);
+        Assert.Equal(["other"], byTag.Responses.Keys);
     }
 }

@@ -118,12 +118,12 @@ internal sealed class SerfAgent : IPoolMember
 
     public Task FireAsync(string name, string payload) => RunAsync("event", "-coalesce=false", name, payload);
 
-    public async Task<SeenAnswers> QueryAsync(Question question)
+    public async Task<SeenResponses> QueryAsync(PoolQuery query)
     {
         string[] filters =
         [
-            .. question.Nodes.SelectMany(static node => new[] { "-node", node }),
-            .. question.Tags.SelectMany(static tag => new[] { "-tag", tag }),
+            .. query.Nodes.SelectMany(static node => new[] { "-node", node }),
+            .. query.Tags.SelectMany(static tag => new[] { "-tag", tag }),
         ];
         var response = JsonNode.Parse(
             await RunAsync([
@@ -133,10 +133,10 @@ internal sealed class SerfAgent : IPoolMember
                 "-timeout",
                 "1s",
                 "-relay-factor",
-                question.Relays.ToString(CultureInfo.InvariantCulture),
+                query.Relays.ToString(CultureInfo.InvariantCulture),
                 .. filters,
-                question.Name,
-                question.Payload,
+                query.Name,
+                query.Payload,
             ])
         );
         var responses = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -145,7 +145,7 @@ internal sealed class SerfAgent : IPoolMember
             responses[from] = $"{payload}";
         }
 
-        return new SeenAnswers(
+        return new SeenResponses(
             [.. response["Acks"]!.AsArray().Select(ack => $"{ack}").Order(StringComparer.Ordinal)],
             responses
         );

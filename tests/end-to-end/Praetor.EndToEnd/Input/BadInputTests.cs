@@ -150,7 +150,7 @@ public sealed partial class BadInputTests
             select (method, path.EndsWith('/') ? path + "x" : path);
     }
 
-    private static async Task<RawAnswer> RespondAsync(RawRequest request, IPEndPoint address)
+    private static async Task<RawResponse> RespondAsync(RawRequest request, IPEndPoint address)
     {
         try
         {
@@ -158,15 +158,15 @@ public sealed partial class BadInputTests
         }
         catch (Exception none) when (none is IOException or OperationCanceledException)
         {
-            return new RawAnswer(0, none.Message);
+            return new RawResponse(0, none.Message);
         }
     }
 
     /// <summary>An event takes any bytes as its payload, but only a few.</summary>
-    private static bool IsOwnLimit(RawAnswer response) =>
+    private static bool IsOwnLimit(RawResponse response) =>
         response.Text.Contains("user event exceeds configured limit", StringComparison.Ordinal);
 
-    private static bool IsBug(RawAnswer response) =>
+    private static bool IsBug(RawResponse response) =>
         response.Text.StartsWith("Internal error", StringComparison.Ordinal);
 
     /// <summary>What the servers keep, and what the agent does.</summary>

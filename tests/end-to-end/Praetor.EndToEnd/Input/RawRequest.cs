@@ -7,7 +7,7 @@ using System.Text.RegularExpressions;
 namespace Praetor.EndToEnd.Input;
 
 /// <summary>The status of a response, and the text that was sent with it in one piece.</summary>
-internal readonly record struct RawAnswer(int Status, string Text);
+internal readonly record struct RawResponse(int Status, string Text);
 
 /// <summary>
 /// One request, byte for byte on a connection of its own: an HTTP client would not send most of what is sent
@@ -19,17 +19,17 @@ internal readonly record struct RawAnswer(int Status, string Text);
 internal sealed partial record RawRequest(string Method, string Target, Fault Fault)
 {
     // A response that takes longer is a hang. A loaded host needs seconds for a few of thousands of requests.
-    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Sends it and reads the response, while the body is still being sent.</summary>
     /// <exception cref="IOException">The connection was closed without a response.</exception>
     /// <exception cref="OperationCanceledException">No response came.</exception>
-    public async Task<RawAnswer> SendAsync(IPEndPoint agent)
+    public async Task<RawResponse> SendAsync(IPEndPoint agent)
     {
         using var client = new TcpClient();
         await client.ConnectAsync(agent);
         await using var stream = client.GetStream();
-        using var responded = new CancellationTokenSource(AnswerLimit);
+        using var responded = new CancellationTokenSource(ResponseTimeout);
         var sending = SendRequestAsync(stream, responded.Token);
         try
         {
@@ -63,7 +63,7 @@ internal sealed partial record RawRequest(string Method, string Target, Fault Fa
         }
     }
 
-    private static async Task<RawAnswer> ReadAsync(NetworkStream stream, CancellationToken cancellationToken)
+    private static async Task<RawResponse> ReadAsync(NetworkStream stream, CancellationToken cancellationToken)
     {
         var read = new byte[64 * 1024];
         var length = 0;
@@ -75,7 +75,7 @@ internal sealed partial record RawRequest(string Method, string Target, Fault Fa
             var rest = declared.Success ? int.Parse(declared.Groups[1].Value, CultureInfo.InvariantCulture) : 0;
             if (end >= 0 && (length >= end + 4 + rest || length == read.Length))
             {
-                return new RawAnswer(int.Parse(text.AsSpan(9, 3), CultureInfo.InvariantCulture), text[(end + 4)..]);
+                return new RawResponse(int.Parse(text.AsSpan(9, 3), CultureInfo.InvariantCulture), text[(end + 4)..]);
             }
 
             var more = await stream.ReadAsync(read.AsMemory(length), cancellationToken);

@@ -7,7 +7,7 @@ namespace Praetor.EndToEnd.Login;
 /// <summary>
 /// Runs each block of commands of the guide to auth methods, with the addresses of the test's providers.
 /// </summary>
-public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEstate>
+public sealed class LoginGuideTests(LoginCluster cluster) : IClassFixture<LoginCluster>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -24,7 +24,7 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
             project = "shop",
             groups = (string[])["deploy"],
         };
-        await File.WriteAllTextAsync(Path.Combine(estate.Agent.DirectoryPath, "job.jwt"), signer.Sign(claims), Cancel);
+        await File.WriteAllTextAsync(Path.Combine(cluster.Agent.DirectoryPath, "job.jwt"), signer.Sign(claims), Cancel);
 
         var output = await FollowAsync(
             "-type jwt",
@@ -42,12 +42,12 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
     {
         using var signer = new TokenSigner();
         var account = signer.Sign(new { sub = "system:serviceaccount:shop:web" });
-        await File.WriteAllTextAsync(Path.Combine(estate.Agent.DirectoryPath, "pod.jwt"), account, Cancel);
-        await File.WriteAllTextAsync(Path.Combine(estate.Agent.DirectoryPath, "ca.crt"), estate.CA, Cancel);
+        await File.WriteAllTextAsync(Path.Combine(cluster.Agent.DirectoryPath, "pod.jwt"), account, Cancel);
+        await File.WriteAllTextAsync(Path.Combine(cluster.Agent.DirectoryPath, "ca.crt"), cluster.CA, Cancel);
 
         await FollowAsync(
             "-type kubernetes",
-            ("10.0.0.1:6443", $"127.0.0.1:{estate.KubernetesPort}"),
+            ("10.0.0.1:6443", $"127.0.0.1:{cluster.KubernetesPort}"),
             ("$REVIEWER_TOKEN", signer.Sign(new { sub = "reviewer" })),
             ("/run/secrets/kubernetes.io/serviceaccount/token", "pod.jwt"),
             RuleBeforeLogin("k8s")
@@ -57,7 +57,7 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
     [Fact]
     public async Task Aws_example_logs_in()
     {
-        var aws = $"http://127.0.0.1:{estate.AwsPort}";
+        var aws = $"http://127.0.0.1:{cluster.AwsPort}";
 
         await FollowAsync(
             "-type aws-iam",
@@ -76,11 +76,11 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
         var (port, callback) = (Ports.Free(), $"localhost:{Ports.Free()}");
         await using var provider = Program.Start(
             "node",
-            ["ui/e2e/estate/oidc-provider.mjs", $"{port}", $"http://{callback}/oidc/callback"],
+            ["ui/e2e/clusters/oidc-provider.mjs", $"{port}", $"http://{callback}/oidc/callback"],
             Repository.Root
         );
         await provider.WritesAsync($"listening on http://127.0.0.1:{port}");
-        var browser = Path.Combine(estate.Agent.DirectoryPath, "browser");
+        var browser = Path.Combine(cluster.Agent.DirectoryPath, "browser");
         await File.WriteAllTextAsync(
             browser,
             """
@@ -132,11 +132,11 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
         await using var shell = Program.Start(
             "bash",
             ["-ec", $"praetor() {{ \"$0\" \"$@\"; }}\n{commands}", Repository.Binary],
-            estate.Agent.DirectoryPath,
+            cluster.Agent.DirectoryPath,
             new Dictionary<string, string>
             {
-                ["CONSUL_HTTP_ADDR"] = $"127.0.0.1:{estate.Agent.HttpPort}",
-                ["CONSUL_HTTP_TOKEN"] = LoginEstate.Management,
+                ["CONSUL_HTTP_ADDR"] = $"127.0.0.1:{cluster.Agent.HttpPort}",
+                ["CONSUL_HTTP_TOKEN"] = LoginCluster.Management,
             }
         );
         await shell.ExitedAsync(TimeSpan.FromMinutes(2));

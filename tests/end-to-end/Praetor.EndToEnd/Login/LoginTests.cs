@@ -10,7 +10,7 @@ namespace Praetor.EndToEnd.Login;
 /// <summary>
 /// The command <c>login</c> and the gRPC service, against a real agent, with each type of auth method.
 /// </summary>
-public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
+public sealed class LoginTests(LoginCluster cluster) : IClassFixture<LoginCluster>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -22,7 +22,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
     [InlineData("system:serviceaccount:shop:x/../web", "not a service account")]
     [InlineData("system:node:shop:web", "not a service account")]
     public async Task Kubernetes_reviews_the_token_over_https(string user, string outcome) =>
-        Assert.Contains(outcome, await KubernetesLoginAsync(user, estate.CA), StringComparison.Ordinal);
+        Assert.Contains(outcome, await KubernetesLoginAsync(user, cluster.CA), StringComparison.Ordinal);
 
     [Fact]
     public async Task An_api_server_with_a_certificate_of_another_CA_is_not_trusted()
@@ -48,7 +48,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         string outcome
     )
     {
-        var aws = $"http://127.0.0.1:{estate.AwsPort}";
+        var aws = $"http://127.0.0.1:{cluster.AwsPort}";
         var config = new
         {
             BoundIAMPrincipalARNs = $"arn:aws:iam::1:{kind.ToLowerInvariant()}/{(hasDetails ? "apps/*" : "Web")}",
@@ -61,9 +61,9 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         var rule = hasDetails
             ? ("entity_path == `/apps/` and entity_tags.team == shop", "${entity_name}-${entity_tags.team}")
             : ("account_id == 1", "${entity_name}-${entity_id}");
-        var method = await estate.AddMethodAsync("aws-iam", config, rule);
+        var method = await cluster.AddMethodAsync("aws-iam", config, rule);
 
-        await using var login = estate.StartLogin(
+        await using var login = cluster.StartLogin(
             method,
             "-aws-auto-bearer-token",
             $"-aws-include-entity={hasDetails}",
@@ -73,7 +73,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
             $"-aws-secret-access-key={key}",
             "-aws-session-token=a+b/c="
         );
-        Assert.Contains(outcome, await estate.OutcomeAsync(method, login), StringComparison.Ordinal);
+        Assert.Contains(outcome, await cluster.OutcomeAsync(method, login), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         var (issuer, redirect) = ($"http://127.0.0.1:{port}", $"http://localhost:{callbackPort}/oidc/callback");
         await using var provider = Program.Start(
             "node",
-            ["ui/e2e/estate/oidc-provider.mjs", $"{port}", redirect],
+            ["ui/e2e/clusters/oidc-provider.mjs", $"{port}", redirect],
             Repository.Root
         );
         await provider.WritesAsync($"listening on {issuer}");
@@ -97,14 +97,14 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
             ClaimMappings = new { name = "name" },
             ListClaimMappings = new { groups = "groups" },
         };
-        var method = await estate.AddMethodAsync("oidc", config, ("engineering in list.groups", "${value.name}"));
+        var method = await cluster.AddMethodAsync("oidc", config, ("engineering in list.groups", "${value.name}"));
         using var browser = new HttpClient();
         Assert.Equal(
             $$"""[{"Name":"{{method}}","DisplayName":"","Kind":"oidc"}]""",
-            await browser.GetStringAsync($"{estate.Agent.Http.BaseAddress}v1/internal/ui/oidc-auth-methods", Cancel)
+            await browser.GetStringAsync($"{cluster.Agent.Http.BaseAddress}v1/internal/ui/oidc-auth-methods", Cancel)
         );
 
-        await using var login = estate.StartLogin(
+        await using var login = cluster.StartLogin(
             method,
             "-type=oidc",
             $"-oidc-callback-listen-addr=localhost:{callbackPort}"
@@ -123,7 +123,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         await browser.GetStringAsync($"{page.RequestMessage!.RequestUri}?user=Ann", Cancel);
 
         Assert.Equal(HttpStatusCode.NotFound, forged.StatusCode);
-        Assert.Equal("service ann.", await estate.OutcomeAsync(method, login));
+        Assert.Equal("service ann.", await cluster.OutcomeAsync(method, login));
     }
 
     [Fact]
@@ -131,12 +131,12 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
     {
         var (method, jwt) = await AddJwtMethodAsync();
         var bearerFile = await BearerFileAsync(jwt);
-        var directory = Directory.CreateDirectory(Path.GetDirectoryName(estate.SinkOf(method))!);
-        File.CreateSymbolicLink(estate.SinkOf(method), bearerFile);
+        var directory = Directory.CreateDirectory(Path.GetDirectoryName(cluster.SinkOf(method))!);
+        File.CreateSymbolicLink(cluster.SinkOf(method), bearerFile);
 
-        await using var login = estate.StartLogin(method, $"-bearer-token-file={bearerFile}");
+        await using var login = cluster.StartLogin(method, $"-bearer-token-file={bearerFile}");
 
-        Assert.Equal("service web.", await estate.OutcomeAsync(method, login));
+        Assert.Equal("service web.", await cluster.OutcomeAsync(method, login));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, Assert.Single(directory.GetFiles()).UnixFileMode);
         Assert.Equal($"{jwt}\n", await File.ReadAllTextAsync(bearerFile, Cancel));
     }
@@ -151,14 +151,14 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         var secret = new ProtobufMessage(reply[5..]).Message(1).Text(2);
         Assert.Contains(
             secret,
-            await estate.Agent.Http.GetStringAsync("/v1/acl/tokens", Cancel),
+            await cluster.Agent.Http.GetStringAsync("/v1/acl/tokens", Cancel),
             StringComparison.Ordinal
         );
 
         Assert.Equal("0", (await CallAsync("Logout", secret)).Status);
         Assert.DoesNotContain(
             secret,
-            await estate.Agent.Http.GetStringAsync("/v1/acl/tokens", Cancel),
+            await cluster.Agent.Http.GetStringAsync("/v1/acl/tokens", Cancel),
             StringComparison.Ordinal
         );
         Assert.Equal("0", (await CallAsync("Logout", secret)).Status);
@@ -179,34 +179,34 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         using var signer = new TokenSigner();
         var config = new
         {
-            Host = $"127.0.0.1:{estate.KubernetesPort}",
+            Host = $"127.0.0.1:{cluster.KubernetesPort}",
             CACert = ca,
             ServiceAccountJWT = signer.Sign(new { sub = "reviewer" }),
         };
-        var method = await estate.AddMethodAsync(
+        var method = await cluster.AddMethodAsync(
             "kubernetes",
             config,
             ("serviceaccount.namespace == shop", "${serviceaccount.name}-${serviceaccount.uid}")
         );
-        await using var login = estate.StartLogin(
+        await using var login = cluster.StartLogin(
             method,
             $"-bearer-token-file={await BearerFileAsync(signer.Sign(new { sub = user }))}"
         );
-        return await estate.OutcomeAsync(method, login);
+        return await cluster.OutcomeAsync(method, login);
     }
 
     private async Task<(string Method, string Jwt)> AddJwtMethodAsync()
     {
         using var signer = new TokenSigner();
         return (
-            await estate.AddMethodAsync("jwt", new { JWTValidationPubKeys = signer.Pem }, ("", "web")),
+            await cluster.AddMethodAsync("jwt", new { JWTValidationPubKeys = signer.Pem }, ("", "web")),
             signer.Sign(new { iat = 1, exp = uint.MaxValue })
         );
     }
 
     private async Task<string> BearerFileAsync(string jwt)
     {
-        var path = Path.Combine(estate.Agent.DirectoryPath, Path.GetRandomFileName());
+        var path = Path.Combine(cluster.Agent.DirectoryPath, Path.GetRandomFileName());
         await File.WriteAllTextAsync(path, $"{jwt}\n", Cancel);
         return path;
     }
@@ -224,7 +224,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         using var frame = new ByteArrayContent([0, 0, 0, (byte)(length / 256), (byte)(length % 256), .. message]);
         frame.Headers.ContentType = new("application/grpc");
         using var response = await client.PostAsync(
-            $"http://127.0.0.1:{estate.Agent.ServerPort}/hashicorp.consul.acl.ACLService/{method}",
+            $"http://127.0.0.1:{cluster.Agent.ServerPort}/hashicorp.consul.acl.ACLService/{method}",
             frame,
             Cancel
         );

@@ -79,11 +79,11 @@ public sealed class MixedClusterTests
         Assert.Contains($"127.0.0.1:{port}", call, StringComparison.Ordinal);
 
         // An agent that has no certificate yet may only ask for one, which our servers do not offer yet.
-        await using var stranger = Program.Start(
+        await using var outsider = Program.Start(
             program!,
             ["rpc", $"-addr=127.0.0.1:{ours.ServerPort}", "-mode=tls-insecure", "Status.Leader"]
         );
-        await stranger.ExitedAsync(TimeSpan.FromSeconds(30));
-        Assert.Contains("rpc: can't find service Status.Leader", stranger.Output, StringComparison.Ordinal);
+        await outsider.ExitedAsync(TimeSpan.FromSeconds(30));
+        Assert.Contains("rpc: can't find service Status.Leader", outsider.Output, StringComparison.Ordinal);
     }
 }

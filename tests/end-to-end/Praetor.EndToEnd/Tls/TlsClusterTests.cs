@@ -63,15 +63,15 @@ public sealed class TlsClusterTests
         }
 
         // The certificate of a client agent has the same CA as a server's, and must not make its owner a leader.
-        await using (var stranger = await ConnectAsync(first, files, StartsTls))
+        await using (var outsider = await ConnectAsync(first, files, StartsTls))
         {
-            await stranger.WriteAsync(Raft);
-            Assert.True(await IsClosedAsync(stranger));
+            await outsider.WriteAsync(Raft);
+            Assert.True(await IsClosedAsync(outsider));
         }
 
-        await using (var stranger = await ConnectAsync(first, files, [], "consul/raft"))
+        await using (var outsider = await ConnectAsync(first, files, [], "consul/raft"))
         {
-            Assert.True(await IsClosedAsync(stranger));
+            Assert.True(await IsClosedAsync(outsider));
         }
 
         // Calls succeed, also if the client chooses them by ALPN, as through a mesh gateway.

@@ -68,11 +68,11 @@ def test_token_cannot_change_records_of_others(acl_agent):
         ("internal/ui/nodes", "Node", "other"),
         ("internal/ui/services", "Node.Node", "other"),
     ):
-        answers = [
+        responses = [
             acl_agent.get(f"/v1/{path}?filter=" + quote(f'{field} == "{guess}"'), headers=web)
             for guess in (value, "wrong")
         ]
-        right, wrong = [(it.status, it.text, it.headers[FILTERED]) for it in answers]
+        right, wrong = [(it.status, it.text, it.headers[FILTERED]) for it in responses]
         assert right == wrong and right[0] == 200, (
             f"#21950: a filter on {path} does not confirm a guess about hidden records"
         )

@@ -18,13 +18,13 @@ def test_client_agent_during_outages():
     far.run_cli("join", "-wan", servers[0].address)
     far.put("/v1/agent/service/register", {"Name": "db"})
     agent = start_client(3, config={"services": [{"name": "web"}], **held})
-    impatient = start_client(5, config={"limits": {"rpc_client_timeout": "5s"}})
+    short_timeout = start_client(5, config={"limits": {"rpc_client_timeout": "5s"}})
     wait_until(
         lambda: all(it.try_get("/v1/catalog/service/web?stale") for it in servers), "all servers have the service"
     )
     agent.put("/v1/kv/k", "v")
     index = agent.get("/v1/kv/k").index
-    got = impatient.get(f"/v1/kv/k?index={index}&stale=&wait=9000ms")
+    got = short_timeout.get(f"/v1/kv/k?index={index}&stale=&wait=9000ms")
     assert got.status == 200, "#13303, #15246: a wait may be longer than the timeouts of RPC"
     paths = [
         f"{path}index={agent.get(path).index}&wait=200s"

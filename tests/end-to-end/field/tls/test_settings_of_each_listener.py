@@ -20,12 +20,12 @@ def select_ports(holds):
 
 
 def test_settings_of_each_listener():
-    directory, authorities = make_directory(), make_directory()
+    directory, ca_directory = make_directory(), make_directory()
     for command in (["ca", "create"], ["cert", "create", "-server"]):
         subprocess.run([get_binary(), "tls", *command], cwd=directory, check=True, capture_output=True)
-    shutil.copy(directory + "/consul-agent-ca.pem", authorities)
+    shutil.copy(directory + "/consul-agent-ca.pem", ca_directory)
     files = {
-        "ca_path": authorities,
+        "ca_path": ca_directory,
         "cert_file": directory + "/dc1-server-consul-0.pem",
         "key_file": directory + "/dc1-server-consul-0-key.pem",
     }

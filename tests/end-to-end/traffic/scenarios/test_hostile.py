@@ -240,7 +240,7 @@ def start_guarded(mesh, permissions=()):
     return api, api.call_as("web")
 
 
-def test_hostile_attack_field_values(mesh):
+def test_hostile_attack_header_values(mesh):
     """Intentions decide on the value that the application reads."""
     api, web = start_guarded(
         mesh,
@@ -271,7 +271,7 @@ def test_hostile_attack_field_values(mesh):
     }, "requests with unusual hosts succeed"
 
 
-def test_hostile_attack_impossible_answers(mesh):
+def test_hostile_attack_impossible_responses(mesh):
     """An application cannot switch to a protocol that was not asked for."""
     api, web = start_guarded(mesh)
     switch = b"101 x\r\nconnection: upgrade\r\nupgrade: h2c"
@@ -289,7 +289,7 @@ def test_hostile_attack_impossible_answers(mesh):
     assert "Unexpected exception" not in api.process.read_log(), "no exception is logged"
 
 
-def test_hostile_attack_compressed_fields(mesh):
+def test_hostile_attack_compressed_headers(mesh):
     """A denied client sends 57 KB of headers in 30 bytes, 6,000 times, and takes no response."""
     api, web = start_guarded(mesh)
     before = api.process.read_memory_mib("RssAnon")

@@ -198,7 +198,7 @@ def test_pages_and_causes(mesh):
     )
 
 
-def test_refuses_what_it_lacks(mesh):
+def test_rejects_what_it_lacks(mesh):
     """A listener with a Lua filter is rejected by name and closed, with its connections.
 
     It is back when the filter is gone.

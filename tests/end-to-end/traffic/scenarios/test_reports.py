@@ -175,7 +175,7 @@ def test_reported_messages(mesh):
     )
 
 
-def test_reported_early_answers(mesh):
+def test_reported_early_responses(mesh):
     """yarp 617, 2731: an application rejects an upload that it has not read.
 
     The client gets that response, and 503 if there is none.
@@ -213,7 +213,7 @@ def test_reported_early_answers(mesh):
         assert exchange(sock, b"").status == 503, "an endless upload gets status 503 if the application closes"
 
 
-def test_reported_early_answers_http2(mesh):
+def test_reported_early_responses_http2(mesh):
     """yarp 1090, 1624: an HTTP/2 application responds to an open request, and resets the stream.
 
     nginx and gRPC servers do that. With NO_ERROR, the response is valid.

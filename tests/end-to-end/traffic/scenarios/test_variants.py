@@ -326,7 +326,7 @@ def test_hostile_slow_heads(mesh):
     wait_for_log(mesh, web, "rejected an HTTP request from a client")
 
 
-def test_refuses_foreign_parts(mesh):
+def test_rejects_foreign_parts(mesh):
     """A foreign filter in a listener of the user's, and a name that no SNI can hold, are rejected by name.
 
     Other upstreams keep working.

@@ -123,7 +123,7 @@ public sealed class AgentScenario : ICallTarget
         await states.ConvergeAsync();
         return LinearizabilityChecker.Check(load.History.Operations) is [var violation, ..]
             ? throw new SafetyException($"{violation}")
-            : load.History.Answers;
+            : load.History.Responses;
     }
 
     private async Task CheckAgesAsync(bool isCutOff)

@@ -61,8 +61,8 @@ public sealed class MeshScenario
         await _mesh.WriteAsync(MeshClient.Gateway);
         await UpgradeAsync();
         await _mesh.AgreedRootAsync();
-        _world.Web.Answer = call =>
-            _vault.Answer(call) is var response && _hasFaults && _random.Next(50) == 0
+        _world.Web.Respond = call =>
+            _vault.Respond(call) is var response && _hasFaults && _random.Next(50) == 0
                 ? throw new IOException("Connection reset")
                 : response;
         List<Task> clients =

@@ -16,7 +16,7 @@ public sealed class ServerScenario
 {
     private const int Clients = 3;
     private const int Holders = 2;
-    private const int AnswersAfterFaults = 50;
+    private const int ResponsesAfterFaults = 50;
 
     private static readonly TimeSpan FaultsLast = TimeSpan.FromSeconds(15);
 
@@ -43,7 +43,7 @@ public sealed class ServerScenario
         world.Run(scenario.RunAsync);
         return new SimulationReport(
             world.Time.Steps,
-            scenario._load.History.Answers,
+            scenario._load.History.Responses,
             (int)scenario._terms,
             scenario._states.Compared
         );
@@ -92,10 +92,10 @@ public sealed class ServerScenario
     private async Task RecoverAsync()
     {
         await _faults.EndAsync();
-        var before = _load.History.Answers;
+        var before = _load.History.Responses;
         await _world.UntilAsync(
             "clients get responses after the faults",
-            () => Task.FromResult(_load.History.Answers >= before + AnswersAfterFaults)
+            () => Task.FromResult(_load.History.Responses >= before + ResponsesAfterFaults)
         );
     }
 

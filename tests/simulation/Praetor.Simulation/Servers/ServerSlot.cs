@@ -16,7 +16,7 @@ internal sealed class ServerSlot(ServerWorld world, int number) : ICallTarget
     private const int ServerPort = 8300;
     private const int GossipPort = 7946;
 
-    private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(3);
 
     public int Number { get; } = number;
 
@@ -85,7 +85,7 @@ internal sealed class ServerSlot(ServerWorld world, int number) : ICallTarget
             return null;
         }
 
-        using var timeout = new CancellationTokenSource(AnswerWithin, world.Time);
+        using var timeout = new CancellationTokenSource(ResponseTimeout, world.Time);
         try
         {
             var result = await server.CallAsync(method, request, timeout.Token);

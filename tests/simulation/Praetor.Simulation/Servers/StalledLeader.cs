@@ -28,7 +28,7 @@ internal sealed class StalledLeader(ServerWorld world, Random random)
             random.Next(4) switch
             {
                 0 => KeepsLeadingAsync(leader.Running!), // A leader runs.
-                1 => AnswersNoRenewalAfterItsTermAsync(leader),
+                1 => AcknowledgesNoRenewalAfterItsTermAsync(leader),
                 2 => KeepsRenewedSessionAsync([leader]),
                 _ => KeepsRenewedSessionAsync(world.Slots),
             }
@@ -50,7 +50,7 @@ internal sealed class StalledLeader(ServerWorld world, Random random)
     /// Two renewals wait at the stalled leader: of a session that the next leader lets expire, and of one that it has
     /// created.
     /// </summary>
-    private async Task AnswersNoRenewalAfterItsTermAsync(ServerSlot leader)
+    private async Task AcknowledgesNoRenewalAfterItsTermAsync(ServerSlot leader)
     {
         var old = await CreateSessionAsync(leader, $"{Ttl.TotalSeconds}s");
         var stalled = leader.Running!; // A leader runs.

@@ -285,7 +285,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             Apply(core, commit);
         }
 
-        Answer();
+        Respond();
         if (core.Role is not LeaderRole)
         {
             _awaited.Clear(); // Their callers are told that the outcome is unknown.
@@ -472,7 +472,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         }
     }
 
-    private void Answer()
+    private void Respond()
     {
         foreach (var (request, end, index) in _effects.Ended)
         {

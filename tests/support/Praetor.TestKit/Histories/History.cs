@@ -29,13 +29,13 @@ public sealed class History
     public IReadOnlyCollection<Operation> Operations => _operations;
 
     /// <summary>How many operations got a response.</summary>
-    public int Answers => Volatile.Read(ref _responses);
+    public int Responses => Volatile.Read(ref _responses);
 
     /// <summary>Takes the time of a call, before its request is sent.</summary>
     public long Call() => Interlocked.Increment(ref _now);
 
     /// <summary>Records an operation that got its response just now.</summary>
-    public void Answered(string key, string client, long called, KeyAction action)
+    public void Completed(string key, string client, long called, KeyAction action)
     {
         _operations.Enqueue(new Operation(key, client, called, Interlocked.Increment(ref _now), action));
         Interlocked.Increment(ref _responses);

@@ -12,7 +12,7 @@ public sealed class RecordingClient(string name, History history)
         var seen = await server.ReadAsync(key);
         if (seen is not null)
         {
-            history.Answered(key, name, called, new Read(seen.Value, seen.Holder));
+            history.Completed(key, name, called, new Read(seen.Value, seen.Holder));
         }
 
         return seen;
@@ -59,7 +59,7 @@ public sealed class RecordingClient(string name, History history)
         }
         else
         {
-            history.Answered(key, name, called, action(succeeded));
+            history.Completed(key, name, called, action(succeeded));
         }
 
         return succeeded;

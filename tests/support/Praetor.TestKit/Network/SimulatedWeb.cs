@@ -8,7 +8,7 @@ namespace Praetor.TestKit.Network;
 /// </summary>
 public sealed class SimulatedWeb : IWebClient
 {
-    public Func<WebCall, WebReply> Answer { get; set; } = static _ => throw new IOException("Connection refused");
+    public Func<WebCall, WebReply> Respond { get; set; } = static _ => throw new IOException("Connection refused");
 
     /// <summary>Responses are held back until this completes.</summary>
     public Task Released { get; set; } = Task.CompletedTask;
@@ -19,6 +19,6 @@ public sealed class SimulatedWeb : IWebClient
     {
         Requests.Add(request);
         await Released.WaitAsync(cancellationToken);
-        return Answer(request);
+        return Respond(request);
     }
 }

@@ -40,7 +40,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
     /// <summary>Loses a mount with its keys.</summary>
     public void Lose(string mount) => _mounts.Remove(mount);
 
-    public WebReply Answer(WebCall call)
+    public WebReply Respond(WebCall call)
     {
         var path = call.Url.AbsolutePath.Split('/')[2..];
         var body = JsonNode.Parse(call.Body ?? "{}")!;

@@ -31,7 +31,7 @@ internal sealed class ScriptedServers(TimeProvider time) : IServerLink
     /// <summary>Whether only the leader has the token.</summary>
     public bool FollowersLag { get; set; }
 
-    public TimeSpan AnswerDelay { get; set; } = TimeSpan.FromMilliseconds(10);
+    public TimeSpan ResponseDelay { get; set; } = TimeSpan.FromMilliseconds(10);
 
     public string Datacenter { get; set; } = "dc1";
 
@@ -44,7 +44,7 @@ internal sealed class ScriptedServers(TimeProvider time) : IServerLink
     )
     {
         Calls.Add(method.Name);
-        await Task.Delay(AnswerDelay, time, cancellationToken);
+        await Task.Delay(ResponseDelay, time, cancellationToken);
         object response = request switch
         {
             _ when Error is not null => Error,

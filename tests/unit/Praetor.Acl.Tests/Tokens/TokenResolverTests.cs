@@ -79,7 +79,7 @@ public sealed class TokenResolverTests
     [Theory]
     [InlineData("extend-cache", "ACL not found")]
     [InlineData("async-cache", "a")]
-    public void Deleted_token_leaves_the_cache_and_does_not_return_in_an_outage(string down, string firstAnswer)
+    public void Deleted_token_leaves_the_cache_and_does_not_return_in_an_outage(string down, string firstResponse)
     {
         _settings = _settings with { DownPolicy = down };
         Run(async tokens =>
@@ -87,7 +87,7 @@ public sealed class TokenResolverTests
             await ReadableAsync(tokens);
             _servers.Token = AclToken.Empty;
             await PassAsync(31);
-            Assert.Equal(firstAnswer, await ReadableAsync(tokens));
+            Assert.Equal(firstResponse, await ReadableAsync(tokens));
             await PassAsync(1);
             Assert.Equal("ACL not found", await ReadableAsync(tokens));
             _servers.Error = WellKnownErrors.NoServers;
@@ -100,7 +100,7 @@ public sealed class TokenResolverTests
         Run(async tokens =>
         {
             await ReadableAsync(tokens);
-            (_servers.AnswerDelay, _servers.Token) = (TimeSpan.FromSeconds(20), AclToken.Empty);
+            (_servers.ResponseDelay, _servers.Token) = (TimeSpan.FromSeconds(20), AclToken.Empty);
             await PassAsync(31);
 
             Assert.Equal("a", await ReadableAsync(tokens));

@@ -83,7 +83,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
             return Failure();
         }
 
-        var reply = Answer(method, request!);
+        var reply = Respond(method, request!);
         // The response may be lost although the thing is done.
         return random.NextDouble() < FailureShare ? Failure()
             : reply is RpcError rejection ? rejection
@@ -92,7 +92,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
 
     private RpcError Failure() => new(FailsWith, "the link failed");
 
-    private object Answer(RpcMethod method, object request)
+    private object Respond(RpcMethod method, object request)
     {
         switch (request)
         {

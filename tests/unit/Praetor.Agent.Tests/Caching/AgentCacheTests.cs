@@ -51,7 +51,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     {
         var first = RequestAsync("web");
         var second = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         Assert.Equal((5UL, null), IndexAndAge(await first));
         Assert.Equal((5UL, null), IndexAndAge(await second));
 
@@ -62,12 +62,12 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Reply_is_kept_up_to_date_by_one_blocking_query()
     {
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         await first;
 
         var query = await _servers.NextAsync();
         Assert.Equal(5UL, query.Request.MinQueryIndex);
-        query.Answer(Services(6));
+        query.Respond(Services(6));
         Assert.Equal(6UL, (await _servers.NextAsync()).Request.MinQueryIndex);
         Assert.Equal((6UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
     }
@@ -80,9 +80,9 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Unchanged_response_delays_the_next_query()
     {
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         await first;
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
 
         var next = _servers.NextAsync();
         var began = _clock.GetTimestamp();
@@ -99,14 +99,14 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Age_of_a_cached_reply_grows_while_the_servers_are_down()
     {
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         await first;
-        (await _servers.NextAsync()).Answer(RpcError.NoLeader);
+        (await _servers.NextAsync()).Respond(RpcError.NoLeader);
         var retry = await _servers.NextAsync();
         _clock.Advance(TimeSpan.FromSeconds(3));
         Assert.Equal((5UL, TimeSpan.FromSeconds(3)), IndexAndAge(await RequestAsync("web")));
 
-        retry.Answer(Services(7));
+        retry.Respond(Services(7));
         await _servers.NextAsync();
         Assert.Equal((7UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
     }
@@ -116,9 +116,9 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Reply_is_dropped_when_the_token_loses_its_permissions()
     {
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         await first;
-        (await _servers.NextAsync()).Answer(RpcError.PermissionDenied);
+        (await _servers.NextAsync()).Respond(RpcError.PermissionDenied);
 
         // The cache responds until it has taken the rejection in; then it asks a server again.
         var refetch = _servers.NextAsync();
@@ -129,7 +129,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
             await Task.WhenAny(requested, refetch);
         } while (!refetch.IsCompleted);
 
-        (await refetch).Answer(RpcError.PermissionDenied);
+        (await refetch).Respond(RpcError.PermissionDenied);
         Assert.Equal(RpcErrorKind.PermissionDenied, (await requested).Result.Error?.Kind);
     }
 
@@ -137,11 +137,11 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Errors_are_not_cached()
     {
         var failing = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
+        (await _servers.NextAsync()).Respond(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
         Assert.Equal(RpcErrorKind.Unavailable, (await failing).Result.Error?.Kind);
 
         var next = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         Assert.Equal((5UL, null), IndexAndAge(await next));
     }
 
@@ -149,32 +149,32 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Client_that_waits_for_a_newer_reply_waits_at_a_server()
     {
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         await first;
         var refresh = await _servers.NextAsync();
 
         Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web", minIndex: 4)));
         var waiting = RequestAsync("web", minIndex: 5);
-        (await _servers.NextAsync()).Answer(Services(9));
+        (await _servers.NextAsync()).Respond(Services(9));
         Assert.Equal((9UL, null), IndexAndAge(await waiting));
-        refresh.Answer(Services(9));
+        refresh.Respond(Services(9));
     }
 
     [Fact]
     public async Task Cached_reply_is_fetched_again_when_it_exceeds_the_maximum_age_of_the_client()
     {
         var first = NamesAsync();
-        (await _servers.NextAsync()).Answer(OneDatacenter);
+        (await _servers.NextAsync()).Respond(OneDatacenter);
         Assert.Null((await first).Age);
         _clock.Advance(TimeSpan.FromSeconds(2));
         Assert.Equal(TimeSpan.FromSeconds(2), (await NamesAsync()).Age);
         Assert.Equal(TimeSpan.FromSeconds(2), (await NamesAsync(ageMax: 60)).Age);
 
         var newer = NamesAsync(ageMax: 1);
-        (await _servers.NextAsync()).Answer(TwoDatacenters);
+        (await _servers.NextAsync()).Respond(TwoDatacenters);
         Assert.Null((await newer).Age);
         var certain = NamesAsync(ageMax: 60, mustRevalidate: true);
-        (await _servers.NextAsync()).Answer(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
+        (await _servers.NextAsync()).Respond(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
         Assert.Equal(RpcErrorKind.Unavailable, (await certain).Result.Error?.Kind);
         Assert.Equal(2, (await NamesAsync()).Result.Value?.Count);
     }
@@ -186,7 +186,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
         for (var round = 0; round < 2; round++)
         {
             var requested = RequestAsync(new string('a', 10_000));
-            (await _servers.NextAsync()).Answer(Services(5));
+            (await _servers.NextAsync()).Respond(Services(5));
             Assert.Equal((5UL, null), IndexAndAge(await requested));
         }
     }
@@ -240,7 +240,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Cached_reply_has_the_consistency_level_of_its_request()
     {
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5) with { ConsistencyLevel = "leader" });
+        (await _servers.NextAsync()).Respond(Services(5) with { ConsistencyLevel = "leader" });
         await first;
 
         var stale = await _cache.ReadAsync(
@@ -257,10 +257,10 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Cache_is_filled_with_a_stale_read_while_there_is_no_leader()
     {
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(RpcError.NoLeader);
+        (await _servers.NextAsync()).Respond(RpcError.NoLeader);
 
         var again = await _servers.NextAsync();
-        again.Answer(Services(5));
+        again.Respond(Services(5));
 
         Assert.True(again.Request.AllowStale);
         Assert.Equal(5UL, (await first).Result.Value.Index);
@@ -271,7 +271,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     public async Task Root_certificates_stay_cached_in_one_entry_for_all_filters()
     {
         var first = _cache.ReadAsync(CAMethods.Roots, new DCSpecificRequest(), _stop.Token);
-        (await _servers.NextAsync()).Answer(new IndexedCARoots { Index = 5 });
+        (await _servers.NextAsync()).Respond(new IndexedCARoots { Index = 5 });
         await first;
         await _servers.NextAsync();
 
@@ -288,13 +288,13 @@ public sealed class AgentCacheTests : IAsyncDisposable
         var logged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _log.Logged = logged.SetResult;
         var first = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(5));
+        (await _servers.NextAsync()).Respond(Services(5));
         await first;
-        (await _servers.NextAsync()).Answered.SetException(new InvalidOperationException("bug"));
+        (await _servers.NextAsync()).Completion.SetException(new InvalidOperationException("bug"));
         await logged.Task.WaitAsync(Limit);
 
         var second = RequestAsync("web");
-        (await _servers.NextAsync()).Answer(Services(6));
+        (await _servers.NextAsync()).Respond(Services(6));
 
         Assert.Equal((6UL, null), IndexAndAge(await second));
     }
@@ -311,7 +311,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     private async Task<CachedReply<IndexedServiceNodes>> FillAsync(string service, IndexedServiceNodes reply)
     {
         var requested = RequestAsync(service);
-        (await _servers.NextAsync()).Answer(reply);
+        (await _servers.NextAsync()).Respond(reply);
         await _servers.NextAsync();
         return await requested;
     }
@@ -353,7 +353,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
         {
             var call = new Call((QueryOptions)(object)request!);
             _calls.Writer.TryWrite(call);
-            return await call.Answered.Task.WaitAsync(cancellationToken) switch
+            return await call.Completion.Task.WaitAsync(cancellationToken) switch
             {
                 RpcError error => error,
                 var reply => RpcResult.Success((TReply)reply),
@@ -367,8 +367,8 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
     private sealed record Call(QueryOptions Request)
     {
-        public TaskCompletionSource<object> Answered { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<object> Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public void Answer(object response) => Answered.SetResult(response);
+        public void Respond(object response) => Completion.SetResult(response);
     }
 }

@@ -83,14 +83,14 @@ public sealed class ServerFailoverTests
     [InlineData(false, 3000)]
     [InlineData(false, 300)]
     [InlineData(true, 3000)]
-    public void Callers_that_give_up_early_are_soon_served_by_another_server(bool hangs, int patienceMilliseconds) =>
+    public void Callers_that_give_up_early_are_soon_served_by_another_server(bool hangs, int timeoutMilliseconds) =>
         Run(
             async (link, servers, _) =>
             {
                 var first = link.Servers[0];
                 (hangs ? servers.Hanging : servers.Leaderless).Add(first);
                 var began = servers.Time.GetTimestamp();
-                while (!await WritesAsync(link, TimeSpan.FromMilliseconds(patienceMilliseconds), servers.Time))
+                while (!await WritesAsync(link, TimeSpan.FromMilliseconds(timeoutMilliseconds), servers.Time))
                 {
                     Assert.True(servers.Time.GetElapsedTime(began) < Hold);
                 }

@@ -78,7 +78,7 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
     public void Each_shared_blocking_query_keeps_its_own_timeout() =>
         Run(async () =>
         {
-            var (first, brief, patient) = (ReadAsync(4), ReadAsync(4, seconds: 10), ReadAsync(4, seconds: 100));
+            var (first, brief, unlimited) = (ReadAsync(4), ReadAsync(4, seconds: 10), ReadAsync(4, seconds: 100));
             await PassAsync(11);
             await RespondAsync(call: 1, index: 4);
             Assert.Equal((0UL, 4UL), (_calls[1].Request.MinQueryIndex, await brief));
@@ -86,7 +86,7 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
             await RespondAsync(call: 0, index: 4);
             await RespondAsync(call: 2, index: 5);
             Assert.Equal(40, _calls[2].Request.MaxQueryTime.ToTimeSpan().TotalSeconds, precision: 1);
-            Assert.Equal((4UL, 5UL), (await first, await patient));
+            Assert.Equal((4UL, 5UL), (await first, await unlimited));
         });
 
     [Fact]

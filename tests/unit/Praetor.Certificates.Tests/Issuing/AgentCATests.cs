@@ -33,11 +33,11 @@ public sealed class AgentCATests
     public void Certificate_is_signed_by_its_CA()
     {
         using var ca = AgentCA.Create(new CAOptions { Days = 1 }, Now);
-        using var stranger = AgentCA.Create(new CAOptions { Days = 1 }, Now);
+        using var foreignCA = AgentCA.Create(new CAOptions { Days = 1 }, Now);
         using var certificate = ca.Issue(Wish("server.dc1.consul"), Now);
 
         Assert.True(IsTrusted(certificate, ca));
-        Assert.False(IsTrusted(certificate, stranger));
+        Assert.False(IsTrusted(certificate, foreignCA));
         Assert.True(certificate.MatchesHostname("server.dc1.consul", allowWildcards: false, allowCommonName: false));
     }
 

@@ -59,14 +59,14 @@ func main() {
 }
 
 func generate() chain {
-	root, other := issue(authority("root"), pick(allKeys...), nil), issue(authority("other root"), pick(allKeys...), nil)
+	root, other := issue(caTemplate("root"), pick(allKeys...), nil), issue(caTemplate("other root"), pick(allKeys...), nil)
 	path, variants := []*holder{root}, []*holder{}
 	for depth := random.Intn(4); depth > 0; depth-- {
 		name := pick("issuing "+strconv.Itoa(depth), "issuing "+strconv.Itoa(depth), "issuing", "root")
-		path = append(path, issue(authority(name), pick(allKeys...), path[len(path)-1]))
+		path = append(path, issue(caTemplate(name), pick(allKeys...), path[len(path)-1]))
 	}
 	for i, it := range path {
-		above, again := (*holder)(nil), func() *x509.Certificate { return authority(it.template.Subject.CommonName) }
+		above, again := (*holder)(nil), func() *x509.Certificate { return caTemplate(it.template.Subject.CommonName) }
 		if i > 0 {
 			above = path[i-1]
 		}
@@ -91,7 +91,7 @@ func generate() chain {
 	case 0: // A look-alike: the issuer and serial number of a CA, signed by an unrelated key.
 		model := pick(path...).template
 		own.SerialNumber = model.SerialNumber
-		issuer = issue(authority(model.Issuer.CommonName), pick(allKeys...), nil)
+		issuer = issue(caTemplate(model.Issuer.CommonName), pick(allKeys...), nil)
 		variants = append(variants, issuer)
 	case 1: // Signed by a leaf.
 		issuer = issue(leaf(), pick(allKeys...), issuer)
@@ -178,7 +178,7 @@ func common(name string) *x509.Certificate {
 	return it
 }
 
-func authority(name string) *x509.Certificate {
+func caTemplate(name string) *x509.Certificate {
 	it := common(name)
 	it.IsCA, it.MaxPathLen, it.KeyUsage = !oneIn(60), -1, x509.KeyUsageCertSign
 	if oneIn(15) {

@@ -100,13 +100,13 @@ public sealed class TlsTests : IDisposable
         using var client = new ApiClient(
             new ClientSettings { Address = $"https://{_listener.LocalEndpoint}", Tls = tls }
         );
-        var responding = AnswerOnceAsync(cancellationToken);
+        var responding = RespondOnceAsync(cancellationToken);
         var leader = await client.Status.LeaderAsync(cancellationToken);
         await responding;
         return leader;
     }
 
-    private async Task AnswerOnceAsync(CancellationToken cancellationToken)
+    private async Task RespondOnceAsync(CancellationToken cancellationToken)
     {
         using var connection = await _listener.AcceptTcpClientAsync(cancellationToken);
         await using var stream = new SslStream(connection.GetStream());

@@ -15,7 +15,7 @@ public sealed class OverviewCommandTests
     [InlineData("""{"Severity":"critical"},{"Severity":"warning"}""", 3)]
     public async Task Exit_code_of_status_is_that_of_the_worst_finding(string findings, int exit)
     {
-        var run = await CliRun.OfAsync(["status"], [Answer("/v1/praetor/status", $$"""{"Findings":[{{findings}}]}""")]);
+        var run = await CliRun.OfAsync(["status"], [Respond("/v1/praetor/status", $$"""{"Findings":[{{findings}}]}""")]);
 
         Assert.Equal(exit, run.Exit);
     }
@@ -25,7 +25,7 @@ public sealed class OverviewCommandTests
     {
         var run = await CliRun.OfAsync(
             ["troubleshoot", "call", "web", "api"],
-            [Answer("", """{"Steps":[{"Status":"unknown"}]}""")]
+            [Respond("", """{"Steps":[{"Status":"unknown"}]}""")]
         );
 
         Assert.Equal((0, "UNKNOWN"), (run.Exit, run.Output.Split(' ')[0]));
@@ -40,7 +40,7 @@ public sealed class OverviewCommandTests
               "Checks":[{"CheckID":"own","Status":"warning"},{"CheckID":"serfHealth","Status":"critical","Output":"gone\n\u001b[2J"}]}]
             """;
 
-        var run = await CliRun.OfAsync(["health", "web"], [Answer("/v1/health/service/web", Instances)]);
+        var run = await CliRun.OfAsync(["health", "web"], [Respond("/v1/health/service/web", Instances)]);
 
         Assert.Equal(3, run.Exit);
         Assert.Equal("critical  web      w2        b     serfHealth  gone  [2J", run.Output.Split('\n')[1]);
@@ -52,8 +52,8 @@ public sealed class OverviewCommandTests
         var run = await CliRun.OfAsync(
             ["locks", "-format=json"],
             [
-                Answer("/v1/kv/?recurse=", """[{"Key":"a","Session":"1"},{"Key":"b"},{"Key":"c","Session":"2"}]"""),
-                Answer("/v1/session/list", """[{"ID":"1","Name":"job","Node":"n"}]"""),
+                Respond("/v1/kv/?recurse=", """[{"Key":"a","Session":"1"},{"Key":"b"},{"Key":"c","Session":"2"}]"""),
+                Respond("/v1/session/list", """[{"ID":"1","Name":"job","Node":"n"}]"""),
             ]
         );
 
@@ -73,10 +73,10 @@ public sealed class OverviewCommandTests
     [InlineData("session list", "[]", 0)]
     public async Task Empty_table_is_an_empty_list_and_keeps_its_exit_code(string line, string response, int exit)
     {
-        var run = await CliRun.OfAsync([.. line.Split(' '), "-format=json"], [Answer("", response)]);
+        var run = await CliRun.OfAsync([.. line.Split(' '), "-format=json"], [Respond("", response)]);
 
         Assert.Equal((exit, "[]\n"), (run.Exit, run.Output));
     }
 
-    private static Exchange Answer(string path, string body) => new($"GET {path}", HttpStatusCode.OK, body);
+    private static Exchange Respond(string path, string body) => new($"GET {path}", HttpStatusCode.OK, body);
 }

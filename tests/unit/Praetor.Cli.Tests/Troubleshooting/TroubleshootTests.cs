@@ -25,7 +25,7 @@ public sealed class TroubleshootTests
     {
         var run = await CliRun.OfAsync(
             ["troubleshoot", "upstreams"],
-            [new("GET http://localhost:19000/config_dump", HttpStatusCode.OK, Answer(scenario, "config_dump"))],
+            [new("GET http://localhost:19000/config_dump", HttpStatusCode.OK, ReadResponse(scenario, "config_dump"))],
             new Dictionary<string, string> { ["CONSUL_HTTP_TOKEN"] = "secret" }
         );
 
@@ -42,7 +42,7 @@ public sealed class TroubleshootTests
     [InlineData("transparent-proxy-http", "-upstream-ip=240.0.0.1", 0, "✓ Route for upstream \"240.0.0.1\" found")]
     public async Task Upstream_is_followed_to_its_endpoints(string scenario, string flag, int exit, string expected)
     {
-        var run = await CheckAsync(flag, Answer(scenario, "config_dump"), Answer(scenario, "clusters"));
+        var run = await CheckAsync(flag, ReadResponse(scenario, "config_dump"), ReadResponse(scenario, "clusters"));
 
         Assert.Contains(expected, run.Output, StringComparison.Ordinal);
         Assert.Equal(exit, run.Exit);
@@ -61,7 +61,7 @@ public sealed class TroubleshootTests
     public async Task Output_names_the_broken_part_of_the_upstream_path(string before, string after, string expected)
     {
         string Changed(string path) =>
-            Answer("transparent-proxy-http", path).Replace(before, after, StringComparison.Ordinal);
+            ReadResponse("transparent-proxy-http", path).Replace(before, after, StringComparison.Ordinal);
 
         var run = await CheckAsync("-upstream-ip=240.0.0.1", Changed("config_dump"), Changed("clusters"));
 
@@ -77,7 +77,7 @@ public sealed class TroubleshootTests
     )]
     public async Task Missing_or_expired_certificate_fails(string certificates, string expected)
     {
-        var (dump, clusters) = (Answer("upstream-http", "config_dump"), Answer("upstream-http", "clusters"));
+        var (dump, clusters) = (ReadResponse("upstream-http", "config_dump"), ReadResponse("upstream-http", "clusters"));
 
         var run = await CheckAsync("-upstream-envoy-id=api", dump, clusters, certificates);
 
@@ -86,7 +86,7 @@ public sealed class TroubleshootTests
         Assert.Equal(1, run.Exit);
     }
 
-    private static string Answer(string scenario, string path) => Recorded[scenario]![path]!.ToJsonString();
+    private static string ReadResponse(string scenario, string path) => Recorded[scenario]![path]!.ToJsonString();
 
     private static Task<CliRun> CheckAsync(string flag, string dump, string clusters, string certificates = Valid) =>
         CliRun.OfAsync(

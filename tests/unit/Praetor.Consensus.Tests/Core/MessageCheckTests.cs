@@ -16,15 +16,15 @@ public sealed class MessageCheckTests
     [InlineData(3)]
     public void Leader_rejects_a_leader_that_is_not_in_the_configuration(ulong term)
     {
-        var bench = new CoreBench().Lead().Receive(Entries("stranger", term, 0, 0, 0));
-        Assert.False(bench.Only<RaftMessage.AppendReply>("stranger").IsSuccess);
-        Assert.Equal("stranger", Assert.Single(bench.Rejections).From.Value);
-        bench.Receive(new RaftMessage.Heartbeat(new ServerId("stranger"), Me, new Term(term)) { Round = 0 });
-        Assert.False(bench.Only<RaftMessage.HeartbeatReply>("stranger").IsSuccess);
-        bench.Step(Snapshot("stranger", term));
-        Assert.False(bench.Only<RaftMessage.AppendReply>("stranger").IsSuccess);
-        bench.Receive(AskedBy("stranger", term + 1, 100, term, isTransfer: true));
-        Assert.False(bench.Only<RaftMessage.VoteReply>("stranger").IsGranted);
+        var bench = new CoreBench().Lead().Receive(Entries("outsider", term, 0, 0, 0));
+        Assert.False(bench.Only<RaftMessage.AppendReply>("outsider").IsSuccess);
+        Assert.Equal("outsider", Assert.Single(bench.Rejections).From.Value);
+        bench.Receive(new RaftMessage.Heartbeat(new ServerId("outsider"), Me, new Term(term)) { Round = 0 });
+        Assert.False(bench.Only<RaftMessage.HeartbeatReply>("outsider").IsSuccess);
+        bench.Step(Snapshot("outsider", term));
+        Assert.False(bench.Only<RaftMessage.AppendReply>("outsider").IsSuccess);
+        bench.Receive(AskedBy("outsider", term + 1, 100, term, isTransfer: true));
+        Assert.False(bench.Only<RaftMessage.VoteReply>("outsider").IsGranted);
         Assert.Equal((RaftRole.Leader, new Term(2)), (bench.Core.Role.Kind, bench.Core.Term));
     }
 
@@ -32,7 +32,7 @@ public sealed class MessageCheckTests
     public void Follower_keeps_its_leader_when_another_server_claims_the_same_term()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, 1, 1, 1));
-        foreach (var other in (string[])["c", "stranger", "a"])
+        foreach (var other in (string[])["c", "outsider", "a"])
         {
             bench.Receive(Entries(other, 1, 1, 1, 1, 1));
             Assert.Single(bench.Rejections);
@@ -41,7 +41,7 @@ public sealed class MessageCheckTests
             Assert.Equal("b", bench.Core.Role.Leader?.Value);
         }
 
-        bench.Receive(new RaftMessage.TimeoutNow(new ServerId("stranger"), Me, new Term(1)));
+        bench.Receive(new RaftMessage.TimeoutNow(new ServerId("outsider"), Me, new Term(1)));
         Assert.Equal(RaftRole.Follower, bench.Core.Role.Kind);
         Assert.Equal(new LogIndex(1), bench.Core.Log.Last);
     }

@@ -33,7 +33,7 @@ public sealed class ReplySenderTests
         Assert.Throws<WrongServerException>(() => ReplyFrom("new", "relayed:8300", kind));
     }
 
-    private static RaftMessage? ReplyFrom(string answerer, string address, string kind)
+    private static RaftMessage? ReplyFrom(string responder, string address, string kind)
     {
         var group = new ServerConfiguration([
             new(Asked, "b:8300", Suffrage.Voter),
@@ -41,7 +41,7 @@ public sealed class ReplySenderTests
         ]);
         var (rpc, request, reply) = ExchangeOf(kind);
         var bytes = new ArrayBufferWriter<byte>();
-        new CheckedServer(answerer, address).Codec.WriteReply(rpc, reply, bytes);
+        new CheckedServer(responder, address).Codec.WriteReply(rpc, reply, bytes);
         return new CheckedServer("a", "a:8300").Codec.ReadReply(request, bytes.WrittenSpan, group, out _);
     }
 

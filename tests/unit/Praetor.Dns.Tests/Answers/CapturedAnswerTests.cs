@@ -50,6 +50,6 @@ public sealed class CapturedAnswerTests
 
         var response = new Client(catalog, Client.Settings, now).AskRaw(capture.Question);
 
-        Assert.Equal(Convert.ToHexStringLower(capture.Answer), Convert.ToHexStringLower(response));
+        Assert.Equal(Convert.ToHexStringLower(capture.Response), Convert.ToHexStringLower(response));
     }
 }

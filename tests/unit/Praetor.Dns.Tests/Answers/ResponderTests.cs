@@ -697,7 +697,7 @@ public sealed class ResponderTests
     [InlineData(0x0100, 0x8500)]
     [InlineData(0x0110, 0x8510)]
     [InlineData(0x0120, 0x8500)]
-    public void Response_copies_the_RD_and_CD_flags_of_the_query(int asked, int answered)
+    public void Response_copies_the_RD_and_CD_flags_of_the_query(int asked, int expected)
     {
         _catalog.AddNode("foo", "10.1.0.1");
         var query = Client.Query("foo.node.consul", RecordType.A);
@@ -705,7 +705,7 @@ public sealed class ResponderTests
 
         var response = new Client(_catalog, Client.Settings).AskRaw(query);
 
-        Assert.Equal(answered, (response[2] << 8) | response[3]);
+        Assert.Equal(expected, (response[2] << 8) | response[3]);
     }
 
     [Fact]
@@ -735,7 +735,7 @@ public sealed class ResponderTests
             _catalog.Add($"n{i}", $"10.1.0.{i}", "web", 80, HealthStatus.Passing);
         }
 
-        var link = new SameAnswer(_catalog);
+        var link = new SameResponse(_catalog);
         var responder = new Praetor.Dns.Answers.Responder(
             new Praetor.Dns.Questions.Zones(Client.Settings),
             link,
@@ -762,9 +762,9 @@ public sealed class ResponderTests
     private Decoded Ask(string name, RecordType type, DnsSettings? settings = null, int? edns = null) =>
         new Client(_catalog, settings ?? Client.Settings).Ask(name, type, edns: edns);
 
-    private sealed class SameAnswer(FakeCatalog catalog) : IServerLink
+    private sealed class SameResponse(FakeCatalog catalog) : IServerLink
     {
-        private object? _answer;
+        private object? _response;
 
         public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
             RpcMethod<TRequest, TReply> method,
@@ -772,14 +772,14 @@ public sealed class ResponderTests
             CancellationToken cancellationToken
         )
         {
-            if (_answer is null)
+            if (_response is null)
             {
                 var call = catalog.CallAsync(method, request, cancellationToken).AsTask();
                 Assert.True(call.IsCompletedSuccessfully);
-                _answer = call.Result.Value;
+                _response = call.Result.Value;
             }
 
-            return new((TReply)_answer!);
+            return new((TReply)_response!);
         }
     }
 }

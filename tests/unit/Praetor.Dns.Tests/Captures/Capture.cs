@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Praetor.Dns.Tests.Captures;
 
 /// <summary>A query to a real Consul 1.16.4, and its response.</summary>
-public sealed record Capture(string Id, byte[] Question, byte[] Answer)
+public sealed record Capture(string Id, byte[] Question, byte[] Response)
 {
     private static readonly IReadOnlyDictionary<string, Capture> ById = Load();
 

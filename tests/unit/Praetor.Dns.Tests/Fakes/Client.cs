@@ -21,7 +21,7 @@ internal sealed class Client(FakeCatalog catalog, DnsSettings settings, long now
         new FixedTime(now),
         new Random(seed)
     );
-    private readonly byte[] _answer = new byte[65535];
+    private readonly byte[] _response = new byte[65535];
 
     private static readonly SocketAddress Sender = new IPEndPoint(IPAddress.Parse("10.0.0.9"), 4000).Serialize();
 
@@ -46,9 +46,9 @@ internal sealed class Client(FakeCatalog catalog, DnsSettings settings, long now
     /// <summary>The bytes of the response; none if there is none.</summary>
     public byte[] AskRaw(ReadOnlySpan<byte> packet, Transport transport = Transport.Udp)
     {
-        var beginning = _responder.Begin(packet, transport, Sender, _answer, CancellationToken.None);
+        var beginning = _responder.Begin(packet, transport, Sender, _response, CancellationToken.None);
         Assert.True(beginning.HasResponse, "the catalog responds at once");
-        return _answer[..beginning.Length];
+        return _response[..beginning.Length];
     }
 
     /// <summary>A query as resolvers send it.</summary>

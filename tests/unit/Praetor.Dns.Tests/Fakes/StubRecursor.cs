@@ -10,16 +10,16 @@ internal sealed class StubRecursor : IAsyncDisposable
 {
     private readonly Socket _udp;
     private readonly Socket _tcp;
-    private readonly Func<byte[], IEnumerable<byte[]>> _answer;
+    private readonly Func<byte[], IEnumerable<byte[]>> _respond;
     private readonly Task _running;
 
     /// <param name="response">The messages that it sends for a query; none if it stays silent.</param>
     public StubRecursor(Func<byte[], IEnumerable<byte[]>> response)
     {
-        _answer = response;
+        _respond = response;
         var sockets = DnsSockets.Open(new IPEndPoint(IPAddress.Loopback, 0), threads: 1);
         (_tcp, _udp, Address) = (sockets.Tcp, sockets.Udp[0], sockets.Address);
-        _running = Task.WhenAll(AnswerOverUdpAsync(), AnswerOverTcpAsync());
+        _running = Task.WhenAll(RespondOverUdpAsync(), RespondOverTcpAsync());
     }
 
     public IPEndPoint Address { get; }
@@ -34,7 +34,7 @@ internal sealed class StubRecursor : IAsyncDisposable
         await _running;
     }
 
-    private async Task AnswerOverUdpAsync()
+    private async Task RespondOverUdpAsync()
     {
         var buffer = new byte[65535];
         try
@@ -42,7 +42,7 @@ internal sealed class StubRecursor : IAsyncDisposable
             while (true)
             {
                 var received = await _udp.ReceiveFromAsync(buffer, new IPEndPoint(IPAddress.Any, 0));
-                foreach (var message in Answer(buffer[..received.ReceivedBytes]))
+                foreach (var message in Respond(buffer[..received.ReceivedBytes]))
                 {
                     await _udp.SendToAsync(message, received.RemoteEndPoint);
                 }
@@ -54,7 +54,7 @@ internal sealed class StubRecursor : IAsyncDisposable
         }
     }
 
-    private async Task AnswerOverTcpAsync()
+    private async Task RespondOverTcpAsync()
     {
         try
         {
@@ -66,7 +66,7 @@ internal sealed class StubRecursor : IAsyncDisposable
                 await stream.ReadExactlyAsync(prefix);
                 var question = new byte[BinaryPrimitives.ReadUInt16BigEndian(prefix)];
                 await stream.ReadExactlyAsync(question);
-                foreach (var message in Answer(question))
+                foreach (var message in Respond(question))
                 {
                     BinaryPrimitives.WriteUInt16BigEndian(prefix, (ushort)message.Length);
                     await stream.WriteAsync((byte[])[.. prefix, .. message]);
@@ -79,13 +79,13 @@ internal sealed class StubRecursor : IAsyncDisposable
         }
     }
 
-    private List<byte[]> Answer(byte[] question)
+    private List<byte[]> Respond(byte[] question)
     {
         lock (Questions)
         {
             Questions.Add(question);
         }
 
-        return [.. _answer(question)];
+        return [.. _respond(question)];
     }
 }

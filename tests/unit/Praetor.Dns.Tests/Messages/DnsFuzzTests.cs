@@ -89,7 +89,7 @@ public sealed class DnsFuzzTests
         var plain = new RecursorResponse(Client.Settings with { DisableCompression = true });
         var buffer = new byte[1 << 20];
         DecoderFuzz.Run(
-            [.. captures.Select(static it => it.Answer)],
+            [.. captures.Select(static it => it.Response)],
             bytes =>
             {
                 if (!captures.Any(it => ReplyMessage.Answers(bytes, it.Question)))

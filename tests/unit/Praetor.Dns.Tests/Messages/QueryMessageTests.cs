@@ -28,7 +28,7 @@ public sealed class QueryMessageTests
             capture =>
             {
                 Assert.Equal(QueryOutcome.Question, QueryMessage.Read(capture.Question, out _));
-                Assert.Equal(QueryOutcome.Ignore, QueryMessage.Read(capture.Answer, out _));
+                Assert.Equal(QueryOutcome.Ignore, QueryMessage.Read(capture.Response, out _));
             }
         );
 

@@ -32,11 +32,11 @@ public sealed class MulticastLookupTests
         foreach (
             var response in new[]
             {
-                Answer(query, 1),
-                Answer(query, 2),
-                Answer(query, 1),
+                Respond(query, 1),
+                Respond(query, 2),
+                Respond(query, 1),
                 [1, 2, 3],
-                Answer(query, 3)[..^5],
+                Respond(query, 3)[..^5],
             }
         )
         {
@@ -47,7 +47,7 @@ public sealed class MulticastLookupTests
     }
 
     /// <summary>The question, then an SRV record in the answers and the address of its host behind them.</summary>
-    private static byte[] Answer(ReadOnlyMemory<byte> question, byte number)
+    private static byte[] Respond(ReadOnlyMemory<byte> question, byte number)
     {
         var host = DnsName.FromText($"h{number}.local");
         var buffer = new byte[512];

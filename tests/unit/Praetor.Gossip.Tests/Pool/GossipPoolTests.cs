@@ -397,9 +397,9 @@ public sealed class GossipPoolTests
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(2);
-            using var impatient = new CancellationTokenSource(TimeSpan.FromMilliseconds(5), world.World);
+            using var canceling = new CancellationTokenSource(TimeSpan.FromMilliseconds(5), world.World);
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-                members[0].Pool.QueryAsync(new PoolQuery { Name = "who" }, impatient.Token).AsTask()
+                members[0].Pool.QueryAsync(new PoolQuery { Name = "who" }, canceling.Token).AsTask()
             );
             var responded = await RequestAsync(members[0], new PoolQuery { Name = "who", WantsAcks = true });
             Assert.Equal(2, responded.Acks.Count);

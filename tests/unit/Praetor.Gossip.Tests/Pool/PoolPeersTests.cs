@@ -27,15 +27,15 @@ public sealed class PoolPeersTests
         _world.Run(async world =>
         {
             var member = world.Start(1);
-            var stranger = Stranger(world);
+            var outsider = Outsider(world);
             for (var n = 0; n < 100; n++)
             {
-                stranger.TrySend([99, 1, 2, 3], member.Address);
+                outsider.TrySend([99, 1, 2, 3], member.Address);
             }
 
             for (var n = 0; n < 10; n++)
             {
-                await using var stream = await stranger.DialAsync(member.Address, CancellationToken.None);
+                await using var stream = await outsider.DialAsync(member.Address, CancellationToken.None);
                 await stream.WriteAsync(new byte[] { 77 }, CancellationToken.None);
                 var response = await ReadAllAsync(stream);
                 var error = Assert.IsType<SwimMessage.Error>(NewCodec().Open(response, isResponse: true));
@@ -54,7 +54,7 @@ public sealed class PoolPeersTests
         _world.Run(async world =>
         {
             var member = world.Start(1);
-            var stream = await Stranger(world).DialAsync(member.Address, CancellationToken.None);
+            var stream = await Outsider(world).DialAsync(member.Address, CancellationToken.None);
             await stream.WriteAsync(new byte[] { 77 }, CancellationToken.None);
             await stream.DisposeAsync();
             await world.PassAsync(TimeSpan.FromSeconds(1));
@@ -68,7 +68,7 @@ public sealed class PoolPeersTests
         _world.Run(async world =>
         {
             var member = world.Start(1);
-            await using var stream = await Stranger(world).DialAsync(member.Address, CancellationToken.None);
+            await using var stream = await Outsider(world).DialAsync(member.Address, CancellationToken.None);
             await stream.WriteAsync(FrameOf(length), CancellationToken.None);
             Assert.NotEmpty(await ReadAllAsync(stream));
             Assert.InRange(world.World.Now, TimeSpan.Zero, TimeSpan.FromMilliseconds(100));
@@ -79,7 +79,7 @@ public sealed class PoolPeersTests
         _world.Run(async world =>
         {
             var member = world.Start(1);
-            await using var stream = await Stranger(world).DialAsync(member.Address, CancellationToken.None);
+            await using var stream = await Outsider(world).DialAsync(member.Address, CancellationToken.None);
             await stream.WriteAsync(FrameOf(1000), CancellationToken.None);
             var closed = ReadAllAsync(stream);
             while (!closed.IsCompleted)
@@ -105,11 +105,11 @@ public sealed class PoolPeersTests
         _world.Run(async world =>
         {
             var member = world.Start(1);
-            var stranger = Stranger(world);
+            var outsider = Outsider(world);
             var streams = new List<ITransportConnection>();
             for (var n = 0; n < 130; n++)
             {
-                streams.Add(await stranger.DialAsync(member.Address, CancellationToken.None));
+                streams.Add(await outsider.DialAsync(member.Address, CancellationToken.None));
             }
 
             Assert.Empty(await ReadAllAsync(streams[^1]));
@@ -126,7 +126,7 @@ public sealed class PoolPeersTests
             }
 
             // Those that end make room.
-            await using var again = await stranger.DialAsync(member.Address, CancellationToken.None);
+            await using var again = await outsider.DialAsync(member.Address, CancellationToken.None);
             await again.WriteAsync(new byte[] { 77 }, CancellationToken.None);
             Assert.NotEmpty(await ReadAllAsync(again));
         });
@@ -139,11 +139,11 @@ public sealed class PoolPeersTests
                 1,
                 static options => options with { Member = options.Member with { Profile = SwimProfile.Lan } }
             );
-            var stranger = Stranger(world);
+            var outsider = Outsider(world);
             var streams = new List<ITransportConnection>();
             for (var n = 0; n < 12; n++)
             {
-                var stream = await stranger.DialAsync(member.Address, CancellationToken.None);
+                var stream = await outsider.DialAsync(member.Address, CancellationToken.None);
                 await stream.WriteAsync(FrameOf(19 * 1024 * 1024), CancellationToken.None);
                 await stream.WriteAsync(new byte[16 * 1024 * 1024], CancellationToken.None);
                 streams.Add(stream);
@@ -193,7 +193,7 @@ public sealed class PoolPeersTests
             async () =>
             {
                 var transport = network.Bind(new IPEndPoint(IPAddress.Loopback, 7946));
-                var stranger = network.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+                var outsider = network.Bind(new IPEndPoint(IPAddress.Loopback, 0));
                 var logs = new LogRecorder();
                 using var measurements = new Measurements();
                 using var metrics = new PoolMetrics("lan", measurements, TimeProvider.System);
@@ -228,7 +228,7 @@ public sealed class PoolPeersTests
                 );
                 for (var n = 0; n < 1100; n++)
                 {
-                    stranger.TrySend(ping, transport.LocalAddress);
+                    outsider.TrySend(ping, transport.LocalAddress);
                     await Task.Delay(TimeSpan.FromMilliseconds(2), world);
                 }
 
@@ -247,7 +247,7 @@ public sealed class PoolPeersTests
     private static Func<PoolOptions, PoolOptions> Allowing(string network) =>
         options => options with { AllowedNetworks = [IPNetwork.Parse(network)] };
 
-    private static MemoryTransport Stranger(PoolWorld world) =>
+    private static MemoryTransport Outsider(PoolWorld world) =>
         world.Network.Bind(new IPEndPoint(new IPAddress([10, 0, 0, 200]), 7946));
 
     private static StreamCodec NewCodec() => new(new LayerOptions(), new SeededEntropy(new Random(1)));

@@ -254,13 +254,13 @@ public sealed class PoolTests
         _network.Run(TimeSpan.FromSeconds(10));
 
         // A pool whose clock of events is far ahead is joined to ours, by one of its members and with its old events.
-        var stranger = new GossipMember(_network, 10, SwimProfile.Lan);
+        var outsider = new GossipMember(_network, 10, SwimProfile.Lan);
         for (var time = 0; time < 20; time++)
         {
-            stranger.Step(new SerfInput.FireEvent("theirs", [(byte)time], Coalesces: false));
+            outsider.Step(new SerfInput.FireEvent("theirs", [(byte)time], Coalesces: false));
         }
 
-        stranger.Join(late);
+        outsider.Join(late);
         _network.Run(TimeSpan.FromSeconds(10));
         Assert.Equal(20, late.Events.OfType<SerfEvent.User>().Count(it => it.Name == "theirs"));
         Assert.False(late.Core.IgnoresOldEvents);
@@ -283,7 +283,7 @@ public sealed class PoolTests
     }
 
     [Fact]
-    public void Query_is_acknowledged_and_answered_only_by_members_with_the_filtered_tag()
+    public void Query_gets_acks_and_responses_only_from_members_with_the_filtered_tag()
     {
         var members = Joined(8, number => number % 2 == 0 ? "web" : "db");
         members[0]

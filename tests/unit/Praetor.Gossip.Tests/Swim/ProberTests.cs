@@ -161,7 +161,7 @@ public sealed class ProberTests
     }
 
     [Fact]
-    public void Unanswered_indirect_ping_gets_a_nack()
+    public void Indirect_ping_without_a_response_gets_a_nack()
     {
         var bench = WithNodes(3);
         bench.Hear(IndirectPing(40));

@@ -30,7 +30,7 @@ public sealed class StateExchangeTests
         var bench = new SwimBench();
         bench.Step(new SwimInput.StreamRequested(3, State(Node(2))));
 
-        var response = Assert.Single(bench.Answers);
+        var response = Assert.Single(bench.Responses);
         var ours = Assert.IsType<SwimMessage.PushPull>(SwimMessageCodec.DecodeFromStream(response.Message));
         Assert.Equal(3, response.Ticket);
         Assert.Equal(["n1"], ours.Nodes.Select(node => node.Name));
@@ -141,7 +141,7 @@ public sealed class StateExchangeTests
         bench.Step(new SwimInput.StreamRequested(3, new SwimMessage.Ping(7, "n8")));
 
         Assert.Equal(["user AB"], bench.Events);
-        Assert.Equal(2, Assert.Single(bench.Answers).Ticket);
+        Assert.Equal(2, Assert.Single(bench.Responses).Ticket);
     }
 
     private static PushPullNode Node(int node) =>

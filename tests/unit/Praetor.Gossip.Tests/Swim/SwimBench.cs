@@ -42,7 +42,7 @@ internal sealed class SwimBench : ISwimDelegate
 
     public List<StreamOpen> Streams { get; } = [];
 
-    public List<StreamResponse> Answers { get; } = [];
+    public List<StreamResponse> Responses { get; } = [];
 
     public List<JoinEnd> Joins { get; } = [];
 
@@ -108,7 +108,7 @@ internal sealed class SwimBench : ISwimDelegate
         Core.Step(input, Now, _effects);
         Packets.AddRange(_effects.Packets);
         Streams.AddRange(_effects.Streams);
-        Answers.AddRange(_effects.Responses);
+        Responses.AddRange(_effects.Responses);
         Joins.AddRange(_effects.Joins);
         Notices.AddRange(_effects.Notices);
         _effects.Clear();
@@ -119,7 +119,7 @@ internal sealed class SwimBench : ISwimDelegate
         Events.Clear();
         Packets.Clear();
         Streams.Clear();
-        Answers.Clear();
+        Responses.Clear();
         Joins.Clear();
         Notices.Clear();
     }

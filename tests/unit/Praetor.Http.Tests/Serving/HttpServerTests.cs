@@ -211,7 +211,7 @@ public sealed class HttpServerTests
     /// here throws that read's exception itself.
     /// </summary>
     [Fact]
-    public async Task Upload_whose_read_was_aborted_at_shutdown_is_neither_answered_nor_read_further()
+    public async Task Upload_whose_read_was_aborted_at_shutdown_gets_no_response_and_is_not_read_further()
     {
         await using var server = await RunningServer.StartAsync([
             new(

@@ -49,7 +49,7 @@ public sealed class CheckScheduleTests
 
     /// <summary>Counted from the end of each run, all of them ran in the same second from then on.</summary>
     [Fact]
-    public void Checks_stay_spread_over_the_interval_after_the_machine_was_busy()
+    public void Checks_stay_spread_over_the_interval_after_the_host_was_busy()
     {
         for (var i = 0; i < 1_000; i++)
         {

@@ -51,12 +51,12 @@ public sealed class CheckThresholdsTests
                     );
                     for (var i = 0; i < results.Length; i++)
                     {
-                        var judged = thresholds.Evaluate(results[i] ? HealthStatus.Passing : HealthStatus.Critical);
+                        var evaluated = thresholds.Evaluate(results[i] ? HealthStatus.Passing : HealthStatus.Critical);
                         var run = results[..(i + 1)].Reverse().TakeWhile(it => it == results[i]).Count();
                         var isStart = run == i + 1;
                         var isEnough = isStart || run >= (results[i] ? successes : failures);
                         var wanted = results[i] ? HealthStatus.Passing : HealthStatus.Critical;
-                        Assert.Equal(isEnough ? wanted : null, judged);
+                        Assert.Equal(isEnough ? wanted : null, evaluated);
                     }
                 }
             );

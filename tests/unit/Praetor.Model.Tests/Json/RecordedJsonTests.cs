@@ -11,7 +11,7 @@ namespace Praetor.Model.Tests.Json;
 /// </summary>
 public sealed class RecordedJsonTests
 {
-    public static TheoryData<string, string, string> Answers()
+    public static TheoryData<string, string, string> Responses()
     {
         var data = new TheoryData<string, string, string>();
         foreach (var row in RecordedJson.Rows("json-answers.jsonl"))
@@ -34,7 +34,7 @@ public sealed class RecordedJsonTests
     }
 
     [Theory]
-    [MemberData(nameof(Answers))]
+    [MemberData(nameof(Responses))]
     public void Responses_survive_a_round_trip_unchanged(string id, string type, string json)
     {
         var again = JsonRecords.All[type](Encoding.UTF8.GetBytes(json));

@@ -69,11 +69,11 @@ public sealed class ServerMethodsTests
     [Fact]
     public void Reply_keeps_its_fields_when_it_is_copied_through_its_base_type()
     {
-        var reply = Answered(new IndexedNodes { Nodes = [] });
+        var reply = Respond(new IndexedNodes { Nodes = [] });
         Assert.Equal(7UL, reply.Index);
         Assert.Empty(reply.Nodes!);
 
-        static T Answered<T>(T reply)
+        static T Respond<T>(T reply)
             where T : QueryMeta => reply with { Index = 7 };
     }
 

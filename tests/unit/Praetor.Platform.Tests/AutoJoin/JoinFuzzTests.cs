@@ -47,7 +47,7 @@ public sealed class JoinFuzzTests : IDisposable
              "clusters":[{"name":"k","cluster":{"server":"https://api:6443"}}],"users":[{"name":"u","user":{"token":"T"}}]}
             """
         );
-        (string Entry, string Answer)[] providers =
+        (string Entry, string Response)[] providers =
         [
             (
                 "provider=azure-with-token subscription_id=s tag_name=a tag_value=b",
@@ -70,7 +70,7 @@ public sealed class JoinFuzzTests : IDisposable
             ),
         ];
         DecoderFuzz.RunStreams<AutoJoinException>(
-            [.. providers.Select(static (it, i) => (byte[])[(byte)i, .. Encoding.UTF8.GetBytes(it.Answer)])],
+            [.. providers.Select(static (it, i) => (byte[])[(byte)i, .. Encoding.UTF8.GetBytes(it.Response)])],
             async bytes =>
             {
                 using var cloud = new RecordedCloud(

@@ -14,5 +14,5 @@ public sealed class MachineIdTests
         );
 
     [Fact]
-    public void The_same_machine_has_the_same_ID() => Assert.Equal(MachineId.Find(), MachineId.Find());
+    public void The_same_host_has_the_same_ID() => Assert.Equal(MachineId.Find(), MachineId.Find());
 }

@@ -8,7 +8,7 @@ namespace Praetor.Platform.Tests.Machine;
 public sealed class MachineReportTests
 {
     [Fact]
-    public void The_report_describes_this_machine()
+    public void The_report_describes_this_host()
     {
         using var buffer = new MemoryStream();
         using (var json = new Utf8JsonWriter(buffer))

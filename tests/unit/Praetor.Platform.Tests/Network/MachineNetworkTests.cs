@@ -22,7 +22,7 @@ public sealed class MachineNetworkTests
     }
 
     [Fact]
-    public void Every_machine_has_a_name_and_a_loopback_that_is_up()
+    public void Every_host_has_a_name_and_a_loopback_that_is_up()
     {
         var network = new MachineNetwork();
 

@@ -8,7 +8,7 @@ namespace Praetor.Platform.Tests.Network;
 public sealed class SystemResolverTests
 {
     [Fact]
-    public async Task The_machines_own_names_are_known() =>
+    public async Task The_hosts_own_names_are_known() =>
         Assert.Contains(
             await new SystemResolver().ResolveAsync("localhost", CancellationToken.None),
             static address => IPAddress.IsLoopback(address)

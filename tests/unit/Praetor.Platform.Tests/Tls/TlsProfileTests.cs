@@ -79,9 +79,9 @@ public sealed class TlsProfileTests : IDisposable
     [Fact]
     public async Task Client_of_another_CA_is_rejected()
     {
-        using var stranger = TestCA.Root();
+        using var foreignCA = TestCA.Root();
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
-        _client.With(stranger.Issue("client.dc1.consul")).Trusting(_root.Pem);
+        _client.With(foreignCA.Issue("client.dc1.consul")).Trusting(_root.Pem);
 
         var (server, _) = await HandshakeAsync(_server.Settings, _client.Settings);
 

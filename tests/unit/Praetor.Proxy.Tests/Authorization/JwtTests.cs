@@ -117,7 +117,7 @@ public sealed class JwtTests : IDisposable
                 "'localJwks':null,'remoteJwks':{'httpUri':{'uri':'http://issuer.example/keys','cluster':'local_app'}}"
             );
         await using var proxy = await TestProxy.StartAsync(config);
-        proxy.Web.Answer = _ => new WebReply(keysStatus, KeySet);
+        proxy.Web.Respond = _ => new WebReply(keysStatus, KeySet);
         var client = await proxy.ConnectAsAsync("api");
 
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", HeaderOf(TokenOf(token))));

@@ -130,7 +130,7 @@ public sealed class RecordedResourcesTests
 
     private static (string, string) NewLeaf()
     {
-        using var authority = TestCA.Root();
-        return authority.Issue("web");
+        using var ca = TestCA.Root();
+        return ca.Issue("web");
     }
 }

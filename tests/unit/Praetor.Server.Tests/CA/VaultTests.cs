@@ -208,7 +208,7 @@ public sealed class VaultTests
 
     private Task PassAsync(double minutes) => Task.Delay(TimeSpan.FromMinutes(minutes), _world);
 
-    private WebReply Answer(WebCall call) =>
+    private WebReply Respond(WebCall call) =>
         call.Url.Host switch
         {
             "metadata.google.internal" => new(200, [.. "of-google"u8]),
@@ -218,7 +218,7 @@ public sealed class VaultTests
                     .. """{"access_token":"of-azure","compute":{"name":"vm","resourceGroupName":"g","subscriptionId":"s"}}"""u8,
                 ]
             ),
-            _ => _vault.Answer(call),
+            _ => _vault.Respond(call),
         };
 
     private void Run(Func<RunningServer, Task> test, CAConfiguration? ofFiles = null) =>
@@ -231,7 +231,7 @@ public sealed class VaultTests
                     CoordinatePeriod = TimeSpan.FromHours(1),
                 };
                 await using var server = await RunningServer.StartAsync(_world, new MemoryDisk(), settings);
-                server.Web.Answer = Answer;
+                server.Web.Respond = Respond;
                 await server.AwaitFirstRoundAsync();
                 await test(server);
             },

@@ -26,7 +26,7 @@ public sealed class AwsIamValidatorTests
 
     private readonly ValidatorWorld _world = new();
 
-    public AwsIamValidatorTests() => _world.Web.Answer = static _ => Xml(Caller);
+    public AwsIamValidatorTests() => _world.Web.Respond = static _ => Xml(Caller);
 
     [Theory]
     [InlineData("", "https://evil.test/")]
@@ -79,7 +79,7 @@ public sealed class AwsIamValidatorTests
     [InlineData("<!DOCTYPE a [<!ENTITY b SYSTEM 'file:///etc/passwd'>]>" + Caller)]
     public Task CVE_2020_16250_an_identity_inside_another_response_is_rejected(string response)
     {
-        _world.Web.Answer = _ => Xml(response);
+        _world.Web.Respond = _ => Xml(response);
         return EndsAsync("body of GetCallerIdentity is invalid", () => LoginAsync(Token()));
     }
 
@@ -112,7 +112,7 @@ public sealed class AwsIamValidatorTests
     {
         var role =
             $"<GetRoleResponse><GetRoleResult><Role><RoleId>{roleId}</RoleId><Arn>arn:aws:iam::1:role/apps/web</Arn></Role></GetRoleResult></GetRoleResponse>";
-        _world.Web.Answer = request => Xml(request.Url.Host == "iam.amazonaws.com" ? role : Caller);
+        _world.Web.Respond = request => Xml(request.Url.Host == "iam.amazonaws.com" ? role : Caller);
         var entity = $"""
             'X-Consul-IAM-GetEntity-Method':['POST'],'X-Consul-IAM-GetEntity-URL':['https://iam.amazonaws.com/'],
             'X-Consul-IAM-GetEntity-Body':['Action=GetRole&RoleName=web'],
@@ -127,7 +127,7 @@ public sealed class AwsIamValidatorTests
     [InlineData(1, 403, "403")]
     public Task Failures_of_the_service_are_retried_as_configured(int retries, int status, string? rejection)
     {
-        _world.Web.Answer = _ => _world.Web.Requests.Count == 1 ? new WebReply(status, []) : Xml(Caller);
+        _world.Web.Respond = _ => _world.Web.Requests.Count == 1 ? new WebReply(status, []) : Xml(Caller);
         // Runs up to the pause without waiting, because the simulated network responds at once.
         var login = EndsAsync(rejection, () => LoginAsync(Token(), $"'MaxRetries':{retries}"));
         _world.Clock.Advance(TimeSpan.FromSeconds(1));

@@ -200,7 +200,7 @@ public sealed class JwtValidatorTests : IDisposable
         await Task.WhenAll(logins);
         Assert.Single(_world.Web.Requests);
 
-        _world.Web.Answer = static _ => new WebReply(503, []);
+        _world.Web.Respond = static _ => new WebReply(503, []);
         _world.Clock.Advance(TimeSpan.FromMinutes(30));
         await validator.ValidateAsync(_signer.Sign(Claims), Cancel);
         Assert.Equal(2, _world.Web.Requests.Count);
@@ -214,7 +214,7 @@ public sealed class JwtValidatorTests : IDisposable
     [InlineData("'jwks_uri':'file:///keys'", "https://idp.test", "not an HTTP")]
     public Task Discovery_ties_keys_and_tokens_to_the_issuer(string metadata, string iss, string? rejection)
     {
-        _world.Web.Answer = request =>
+        _world.Web.Respond = request =>
             request.Url.AbsolutePath == "/.well-known/openid-configuration"
                 ? Json(With(new { issuer = "https://idp.test", jwks_uri = "https://idp.test/keys" }, metadata))
                 : Json(new { keys = new[] { _signer.Jwk() } });
@@ -278,13 +278,13 @@ public sealed class JwtValidatorTests : IDisposable
     {
         var validator = Published(_signer.Jwk());
         await validator.ValidateAsync(_signer.Sign(Claims), Cancel);
-        _world.Web.Answer = static _ => new WebReply(503, []);
+        _world.Web.Respond = static _ => new WebReply(503, []);
         _world.Clock.Advance(TimeSpan.FromMinutes(5));
         await validator.ValidateAsync(_signer.Sign(Claims), Cancel);
         return validator;
     }
 
-    private void Publish(params object[] keys) => _world.Web.Answer = _ => Json(new { keys });
+    private void Publish(params object[] keys) => _world.Web.Respond = _ => Json(new { keys });
 
     private static Task RejectsSignatureAsync(IValidator validator, string token) =>
         EndsAsync(ClaimRules.BadSignature, () => validator.ValidateAsync(token, Cancel));

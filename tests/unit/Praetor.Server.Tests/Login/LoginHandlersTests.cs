@@ -32,7 +32,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
             },
             _log
         );
-        _server.Web.Answer = _ => Json(new { keys = new[] { _signer.Jwk() } });
+        _server.Web.Respond = _ => Json(new { keys = new[] { _signer.Jwk() } });
         Assert.Null(await SetAsync(Jwt));
     }
 
@@ -108,7 +108,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
     [Fact]
     public async Task An_auth_method_whose_provider_cannot_be_reached_is_rejected()
     {
-        _server.Web.Answer = static _ => throw new IOException("Connection refused");
+        _server.Web.Respond = static _ => throw new IOException("Connection refused");
         Assert.Equal(
             "Invalid Auth Method: error checking JWKSURL: idp.test/keys: Connection refused",
             await SetAsync(Jwt)
@@ -118,7 +118,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
     [Fact]
     public async Task Login_fails_with_a_temporary_code_while_the_provider_cannot_be_reached()
     {
-        _server.Web.Answer = static _ => throw new IOException("Connection refused");
+        _server.Web.Respond = static _ => throw new IOException("Connection refused");
 
         Assert.Equal(RpcErrorCode.NotReady, (await LoginAsync("ann")).Error?.Code);
     }
@@ -164,7 +164,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
         const string Url = "https://idp.test";
         var nonce = "";
         // One response serves as metadata, key set and token response.
-        _server.Web.Answer = _ =>
+        _server.Web.Respond = _ =>
             Json(
                 new
                 {

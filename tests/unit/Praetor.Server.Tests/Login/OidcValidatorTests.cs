@@ -51,7 +51,7 @@ public sealed class OidcValidatorTests : IDisposable
             token_endpoint = $"{Issuer}/token",
             userinfo_endpoint = $"{Issuer}/user",
         };
-        _world.Web.Answer = request =>
+        _world.Web.Respond = request =>
             request.Url.AbsolutePath switch
             {
                 "/keys" => Json(new { keys = new[] { _signer.Jwk() } }),

@@ -169,14 +169,14 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
                 Resource = resource,
             }
         );
-        while (Answer() is null)
+        while (FindResponse() is null)
         {
             await PassAsync(seconds: End is null ? 0.01 : throw new InvalidOperationException($"ended: {End}"));
         }
 
-        return Answer()?.Error?.Text;
+        return FindResponse()?.Error?.Text;
 
-        PeerRequest? Answer() => Received.OfType<PeerRequest>().LastOrDefault(it => it.Nonce == nonce);
+        PeerRequest? FindResponse() => Received.OfType<PeerRequest>().LastOrDefault(it => it.Nonce == nonce);
     }
 
     public async Task<PeeringDetails> PeeringAsync() =>

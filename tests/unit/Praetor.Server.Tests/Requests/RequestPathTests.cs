@@ -58,14 +58,14 @@ public sealed class RequestPathTests
             async () =>
             {
                 await using var server = await RunningServer.StartAsync(world, new MemoryDisk());
-                responded = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => AnsweredAtAsync(server)));
+                responded = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => RespondedAtAsync(server)));
             },
             limit: TimeSpan.FromMinutes(1)
         );
 
         Assert.InRange(responded.Max() - responded.Min(), TimeSpan.FromMilliseconds(2), TimeSpan.FromSeconds(1));
 
-        async Task<TimeSpan> AnsweredAtAsync(RunningServer server)
+        async Task<TimeSpan> RespondedAtAsync(RunningServer server)
         {
             await server.CallAsync(KvMethods.Get, new KeyRequest { Key = "a" });
             return world.Now;

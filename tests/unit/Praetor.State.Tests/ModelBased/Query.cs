@@ -48,7 +48,7 @@ internal sealed record Query(
             .. NodeNames.Select(NodeCoordinates),
             new(
                 "coordinates",
-                (snapshot, watch) => Answer(snapshot.Coordinates(watch), places => Join(places, Text)),
+                (snapshot, watch) => Reply(snapshot.Coordinates(watch), places => Join(places, Text)),
                 naive => (naive.IndexOf("coordinates"), Join(naive.Coordinates.Values, place => place.Text))
             )
             {
@@ -56,7 +56,7 @@ internal sealed record Query(
             },
             new(
                 "sessions",
-                (snapshot, watch) => Answer(snapshot.SessionList(watch), Sessions),
+                (snapshot, watch) => Reply(snapshot.SessionList(watch), Sessions),
                 naive => (naive.IndexOf("sessions"), Join(naive.Sessions, pair => Text(pair.Key, pair.Value)))
             )
             {
@@ -64,7 +64,7 @@ internal sealed record Query(
             },
             new(
                 "nodes",
-                (snapshot, watch) => Answer(snapshot.Nodes(watch, peer: ""), nodes => Join(nodes, Text)),
+                (snapshot, watch) => Reply(snapshot.Nodes(watch, peer: ""), nodes => Join(nodes, Text)),
                 naive => (naive.IndexOf("nodes"), Join(naive.Nodes.Values, node => $"{node}"))
             )
             {
@@ -73,7 +73,7 @@ internal sealed record Query(
             new(
                 "services",
                 (snapshot, watch) =>
-                    Answer(snapshot.Services(watch, peer: ""), services => Join(services.Keys, name => name)),
+                    Reply(snapshot.Services(watch, peer: ""), services => Join(services.Keys, name => name)),
                 naive =>
                     (
                         naive.IndexOf("services"),
@@ -98,7 +98,7 @@ internal sealed record Query(
     private static Query KvGet(string key) =>
         new(
             $"kv {key}",
-            (snapshot, watch) => Answer(snapshot.KvGet(watch, key), entry => entry is null ? "" : Text(entry)),
+            (snapshot, watch) => Reply(snapshot.KvGet(watch, key), entry => entry is null ? "" : Text(entry)),
             naive =>
                 naive.Kv.TryGetValue(key, out var entry) ? (entry.Modified, Text(key, entry)) : (KvTable(naive), "")
         );
@@ -106,14 +106,14 @@ internal sealed record Query(
     private static Query KvList(string prefix) =>
         new(
             $"kv {prefix}?recurse",
-            (snapshot, watch) => Answer(snapshot.KvList(watch, prefix), entries => Join(entries, Text)),
+            (snapshot, watch) => Reply(snapshot.KvList(watch, prefix), entries => Join(entries, Text)),
             naive => (ListIndex(naive, prefix), Join(Below(naive.Kv, prefix), pair => Text(pair.Key, pair.Value)))
         );
 
     private static Query KvKeysOf(string prefix) =>
         new(
             $"kv {prefix}?keys&separator=/",
-            (snapshot, watch) => Answer(snapshot.KvListKeys(watch, prefix, "/"), keys => Join(keys, key => $"{key}")),
+            (snapshot, watch) => Reply(snapshot.KvListKeys(watch, prefix, "/"), keys => Join(keys, key => $"{key}")),
             naive =>
                 (
                     ListIndex(naive, prefix),
@@ -138,7 +138,7 @@ internal sealed record Query(
         new(
             $"session {id}",
             (snapshot, watch) =>
-                Answer(snapshot.SessionGet(watch, id), session => session is null ? "" : Text(session)),
+                Reply(snapshot.SessionGet(watch, id), session => session is null ? "" : Text(session)),
             naive =>
                 (naive.IndexOf("sessions"), naive.Sessions.TryGetValue(id, out var session) ? Text(id, session) : "")
         );
@@ -146,7 +146,7 @@ internal sealed record Query(
     private static Query NodeSessions(string node) =>
         new(
             $"sessions of {node}",
-            (snapshot, watch) => Answer(snapshot.NodeSessions(watch, node), Sessions),
+            (snapshot, watch) => Reply(snapshot.NodeSessions(watch, node), Sessions),
             naive =>
                 (
                     naive.IndexOf("sessions"),
@@ -161,7 +161,7 @@ internal sealed record Query(
         new(
             $"health of {service}",
             (snapshot, watch) =>
-                Answer(snapshot.CheckServiceNodes(watch, service, peer: ""), found => Join(found, Text)),
+                Reply(snapshot.CheckServiceNodes(watch, service, peer: ""), found => Join(found, Text)),
             naive =>
             {
                 var instances = naive.Instances(service);
@@ -185,7 +185,7 @@ internal sealed record Query(
     private static Query ServiceChecks(string service) =>
         new(
             $"checks of service {service}",
-            (snapshot, watch) => Answer(snapshot.ServiceChecks(watch, service, peer: ""), Checks),
+            (snapshot, watch) => Reply(snapshot.ServiceChecks(watch, service, peer: ""), Checks),
             naive =>
                 (
                     naive.IndexOf("checks"),
@@ -200,7 +200,7 @@ internal sealed record Query(
         new(
             $"services of {node}",
             (snapshot, watch) =>
-                Answer(
+                Reply(
                     snapshot.NodeServiceListByNameOrId(watch, node, peer: ""),
                     list => list is null ? "" : $"{Text(list.Node!)} {Join(list.Services ?? [], Text)}"
                 ),
@@ -224,7 +224,7 @@ internal sealed record Query(
     private static Query NodeChecks(string node) =>
         new(
             $"checks of node {node}",
-            (snapshot, watch) => Answer(snapshot.NodeChecks(watch, node, peer: ""), Checks),
+            (snapshot, watch) => Reply(snapshot.NodeChecks(watch, node, peer: ""), Checks),
             naive =>
                 (
                     naive.IndexOf("checks"),
@@ -235,7 +235,7 @@ internal sealed record Query(
     private static Query NodeCoordinates(string node) =>
         new(
             $"coordinates of {node}",
-            (snapshot, watch) => Answer(snapshot.NodeCoordinates(watch, node), places => Join(places, Text)),
+            (snapshot, watch) => Reply(snapshot.NodeCoordinates(watch, node), places => Join(places, Text)),
             naive => (naive.IndexOf("coordinates"), Join(OfNode(naive, node), place => place.Text))
         )
         {
@@ -249,7 +249,7 @@ internal sealed record Query(
     private static Query InState(string status) =>
         new(
             $"checks in state {status}",
-            (snapshot, watch) => Answer(snapshot.ChecksInState(watch, status, peer: ""), Checks),
+            (snapshot, watch) => Reply(snapshot.ChecksInState(watch, status, peer: ""), Checks),
             naive =>
                 (
                     naive.IndexOf("checks"),
@@ -278,7 +278,7 @@ internal sealed record Query(
     private static IEnumerable<KeyValuePair<string, T>> Below<T>(SortedDictionary<string, T> entries, string prefix) =>
         entries.Where(pair => pair.Key.StartsWith(prefix, StringComparison.Ordinal));
 
-    private static (ulong, string) Answer<T>(Indexed<T> response, Func<T, string> text) =>
+    private static (ulong, string) Reply<T>(Indexed<T> response, Func<T, string> text) =>
         (response.Index, text(response.Value));
 
     private static string Join<T>(IEnumerable<T> parts, Func<T, string> text) => string.Join("; ", parts.Select(text));

@@ -25,7 +25,7 @@ public sealed class StateModelTests
     [Fact]
     public void Entries_give_the_same_state_whether_published_together_or_one_by_one() =>
         Command.Logs.Sample(
-            log => Assert.Equal(Answers(log, static it => it.Commit()), Answers(log, static it => it.Stage())),
+            log => Assert.Equal(Responses(log, static it => it.Commit()), Responses(log, static it => it.Stage())),
             iter: 300,
             print: log => string.Join("\n", log.AsEnumerable())
         );
@@ -63,7 +63,7 @@ public sealed class StateModelTests
             iter: 100
         );
 
-    private static List<string> Answers(Command[] log, Action<StateTransaction> keep)
+    private static List<string> Responses(Command[] log, Action<StateTransaction> keep)
     {
         var store = new StateStore();
         foreach (var (place, command) in log.Index())

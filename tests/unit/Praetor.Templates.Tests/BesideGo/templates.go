@@ -35,7 +35,7 @@ var functions = template.FuncMap{
 
 var random *rand.Rand
 
-func oneOf(all ...string) string { return all[random.Intn(len(all))] }
+func pickOne(all ...string) string { return all[random.Intn(len(all))] }
 
 func some(limit int, one func() string) (text string) {
 	for n := random.Intn(limit + 1); n > 0; n-- {
@@ -47,7 +47,7 @@ func some(limit int, one func() string) (text string) {
 func number() string {
 	switch random.Intn(4) {
 	case 0:
-		return oneOf("0x1F", "0o17", "017", "0b11", "1_000", "'a'", `'\n'`, "'é'", "0x1p-2", "-0.0", "1e3", "9223372036854775807", "1114112")
+		return pickOne("0x1F", "0o17", "017", "0b11", "1_000", "'a'", `'\n'`, "'é'", "0x1p-2", "-0.0", "1e3", "9223372036854775807", "1114112")
 	case 1:
 		return strconv.FormatFloat(float64(random.Intn(4000)-1000)/8, 'f', 3, 64)
 	case 2:
@@ -58,8 +58,8 @@ func number() string {
 
 func format() string {
 	return `"` + some(3, func() string {
-		return "%" + some(2, func() string { return oneOf("+", "-", "#", " ", "0") }) + oneOf("", "", "", "3", "12", "*", "[2]", "[1]*") +
-			oneOf("", "", "", ".", ".0", ".2", ".9", ".*") + oneOf(strings.Split("v v v s s d d q f f e g G c o t T U z %", " ")...) + oneOf("", "|")
+		return "%" + some(2, func() string { return pickOne("+", "-", "#", " ", "0") }) + pickOne("", "", "", "3", "12", "*", "[2]", "[1]*") +
+			pickOne("", "", "", ".", ".0", ".2", ".9", ".*") + pickOne(strings.Split("v v v s s d d q f f e g G c o t T U z %", " ")...) + pickOne("", "|")
 	}) + `"`
 }
 
@@ -68,9 +68,9 @@ func operand(depth int) string {
 	case n < 3:
 		return number()
 	case n < 5:
-		return oneOf(`"a"`, `""`, `"b"`, "`r\\`", `"é\t\x80"`, "true", "false")
+		return pickOne(`"a"`, `""`, `"b"`, "`r\\`", `"é\t\x80"`, "true", "false")
 	case n < 9 || depth == 0:
-		return oneOf(strings.Split("$v $v $.I $.L $.U $.F $.B $.S $.E $.X $.Names $.Any $.None $.Meta $.Meta.a $.Tree $.Tree.k.n $.Pair $.Pair.Port", " ")...)
+		return pickOne(strings.Split("$v $v $.I $.L $.U $.F $.B $.S $.E $.X $.Names $.Any $.None $.Meta $.Meta.a $.Tree $.Tree.k.n $.Pair $.Pair.Port", " ")...)
 	}
 	return "(" + pipeline(depth-1) + ")"
 }
@@ -86,13 +86,13 @@ func command(depth, piped int) string {
 	case 0, 1, 2:
 		return "printf " + format() + operands(random.Intn(4))
 	case 3:
-		return oneOf("eq", "ne", "lt", "le", "gt", "ge") + operands(2)
+		return pickOne("eq", "ne", "lt", "le", "gt", "ge") + operands(2)
 	case 4:
-		return oneOf("not", "len", "upper", "double", "join `,`", "$.Pair.Join") + operands(1)
+		return pickOne("not", "len", "upper", "double", "join `,`", "$.Pair.Join") + operands(1)
 	case 5:
-		return oneOf("index", "slice") + oneOf(" $.Names", " $.Meta", " $.Tree", " $.S") + operands(1+random.Intn(2))
+		return pickOne("index", "slice") + pickOne(" $.Names", " $.Meta", " $.Tree", " $.S") + operands(1+random.Intn(2))
 	}
-	return oneOf("and", "or", "print", "println", "html", "js", "urlquery") + operands(1+random.Intn(3))
+	return pickOne("and", "or", "print", "println", "html", "js", "urlquery") + operands(1+random.Intn(3))
 }
 
 func pipeline(depth int) string {
@@ -106,28 +106,28 @@ func pipeline(depth int) string {
 	return first
 }
 
-func action(text string) string { return oneOf("{{", "{{ ", "{{- ") + text + oneOf("}}", " }}", " -}}") }
+func action(text string) string { return pickOne("{{", "{{ ", "{{- ") + text + pickOne("}}", " }}", " -}}") }
 
 func body(depth int, inRange bool) string {
 	return some(3, func() string {
 		otherwise := func() string { return some(1, func() string { return action("else") + body(depth-1, false) }) + action("end") }
 		switch n := random.Intn(12); {
 		case n < 2:
-			return oneOf(" ", "a", " b\n", "{{/* c */}}", "{{- /* c */ -}}")
+			return pickOne(" ", "a", " b\n", "{{/* c */}}", "{{- /* c */ -}}")
 		case n < 3:
-			return action(oneOf("$v := ", "$v = ") + pipeline(1))
+			return action(pickOne("$v := ", "$v = ") + pipeline(1))
 		case n < 4 && inRange:
-			return action(oneOf("break", "continue", ".", "$i"))
+			return action(pickOne("break", "continue", ".", "$i"))
 		case n < 8 || depth <= 0:
 			return action(pipeline(1))
 		case n < 9:
-			return action(oneOf("if ", "with ", "with $v := ")+pipeline(1)) + body(depth-1, inRange) + otherwise()
+			return action(pickOne("if ", "with ", "with $v := ")+pipeline(1)) + body(depth-1, inRange) + otherwise()
 		case n < 10:
 			return action("if "+operand(0)) + body(depth-1, inRange) + action("else if "+operand(0)) + body(depth-1, inRange) + otherwise()
 		case n < 11:
 			return action(`template "t" ` + operand(0))
 		}
-		return action(oneOf("range $i := ", "range $i, $w := ")+oneOf("$.Names", "$.Any", "$.None", "$.Meta", "$.Tree")) + body(depth-1, true) + otherwise()
+		return action(pickOne("range $i := ", "range $i, $w := ")+pickOne("$.Names", "$.Any", "$.None", "$.Meta", "$.Tree")) + body(depth-1, true) + otherwise()
 	})
 }
 
@@ -135,7 +135,7 @@ func body(depth int, inRange bool) string {
 func damaged(text string) string {
 	characters := []rune(text)
 	if at := random.Intn(len(characters)); random.Intn(5) == 0 {
-		return string(characters[:at]) + oneOf("", "(", "|", "{{", "}}", `"`, "$", " = ", "{{end}}", "{{else}}", "-", ",") + string(characters[at+1:])
+		return string(characters[:at]) + pickOne("", "(", "|", "{{", "}}", `"`, "$", " = ", "{{end}}", "{{else}}", "-", ",") + string(characters[at+1:])
 	}
 	return text
 }

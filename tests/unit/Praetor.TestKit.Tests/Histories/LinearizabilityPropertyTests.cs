@@ -137,8 +137,8 @@ public sealed class LinearizabilityPropertyTests
             }
             else
             {
-                var isUnanswered = client.Done is not Read && random.Next(100) == 0;
-                history.Add(client.Done.At(client.Called, isUnanswered ? null : now));
+                var isPending = client.Done is not Read && random.Next(100) == 0;
+                history.Add(client.Done.At(client.Called, isPending ? null : now));
                 client = default;
             }
         }

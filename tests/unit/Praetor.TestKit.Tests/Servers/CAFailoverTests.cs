@@ -68,7 +68,7 @@ public sealed class CAFailoverTests
         _world.Run(async () =>
         {
             var vault = new SimulatedVault(_world.Issuer, _world.Time);
-            _world.Web.Answer = vault.Answer;
+            _world.Web.Respond = vault.Respond;
             foreach (var slot in _world.Slots)
             {
                 await slot.StartAsync();
@@ -81,16 +81,16 @@ public sealed class CAFailoverTests
             for (var (step, isDone) = (Effort.IsFull ? 0 : int.MaxValue, false); !isDone; step++)
             {
                 var (before, leader, left) = (await Mesh.AgreedRootAsync(), _world.LeaderOf("dc1")!, step); // It has just signed.
-                _world.Web.Answer = call =>
+                _world.Web.Respond = call =>
                 {
-                    var response = left >= 0 ? vault.Answer(call) : null;
+                    var response = left >= 0 ? vault.Respond(call) : null;
                     isDone |= left >= 0 && call.Url.AbsolutePath == "/v1/dc1/config/issuers";
                     left = isDone ? -1 : left - 1;
                     return left >= 0 ? response! : throw new IOException("Connection reset");
                 };
                 Assert.False(await Mesh.TryConfigureAsync("dc1", Vault($"root-{step}", "dc1")));
                 await leader.CrashAsync(losesPower: true);
-                _world.Web.Answer = vault.Answer;
+                _world.Web.Respond = vault.Respond;
                 await leader.StartAsync();
 
                 Assert.Equal(before.ID, (await Mesh.AgreedRootAsync()).ID);

@@ -1,13 +1,13 @@
-import type { Estate } from './Estate';
+import type { Clusters } from './Clusters';
 
 /** Registers ten checked instances on each node, by default all of the service `fleet`. Returns the function that removes them. */
-export async function registerFleet(estate: Estate, instances: number, formatName = (_: number) => 'fleet') {
+export async function registerFleet(clusters: Clusters, instances: number, formatName = (_: number) => 'fleet') {
   const nodes = Array.from({ length: instances / 10 }, (_, n) => ({
     Node: `host-${n}`,
     Address: `10.2.${n >> 8}.${n & 255}`,
   }));
-  await estate.transact(nodes.map((Node) => ({ Node: { Verb: 'set', Node } })));
-  await estate.transact(
+  await clusters.transact(nodes.map((Node) => ({ Node: { Verb: 'set', Node } })));
+  await clusters.transact(
     Array.from({ length: instances }).flatMap((_, n) => [
       {
         Service: {
@@ -19,7 +19,7 @@ export async function registerFleet(estate: Estate, instances: number, formatNam
       setFleetCheck(n, 'passing'),
     ]),
   );
-  return () => estate.transact(nodes.map((Node) => ({ Node: { Verb: 'delete', Node } })));
+  return () => clusters.transact(nodes.map((Node) => ({ Node: { Verb: 'delete', Node } })));
 }
 
 /** The operation of a transaction that sets the state of instance `n`. */

@@ -63,7 +63,7 @@ def register(agent, nodes):
         try:
             took = until(
                 "all instances are registered",
-                lambda: applied_index(agent) >= count and instances_of(agent) >= count,
+                lambda: applied_index(agent) >= count and count_instances(agent) >= count,
                 limit=590,
             )
         finally:
@@ -78,10 +78,10 @@ def register(agent, nodes):
 def applied_index(agent):
     """Asked first: counting the instances takes the server a good part of a second."""
     time.sleep(0.1)
-    return int(index_of(agent, "/v1/health/state/critical")[0])
+    return int(read_index(agent, "/v1/health/state/critical")[0])
 
 
-def instances_of(agent):
+def count_instances(agent):
     usage = json.loads(call(agent.port, "GET", "/v1/operator/usage")[1])
     return usage["Usage"]["dc1"]["ServiceInstances"]
 
@@ -128,16 +128,16 @@ def change(agent, status):
         '{"Node":"node-0","SkipNodeUpdate":true,"Check":{"CheckID":"c0","Name":"health","ServiceID":"i0","Status":"%s"}}'
         % status
     )
-    answer = call(agent.port, "PUT", "/v1/catalog/register", body)
-    if answer != (200, b"true"):
-        sys.exit("the change was rejected: %s %s" % answer)
+    response = call(agent.port, "PUT", "/v1/catalog/register", body)
+    if response != (200, b"true"):
+        sys.exit("the change was rejected: %s %s" % response)
 
 
-def index_of(agent, path):
+def read_index(agent, path):
     connection = http.client.HTTPConnection("127.0.0.1", agent.port)
     connection.request("GET", path)
-    answer = connection.getresponse()
-    return answer.headers["X-Consul-Index"], answer.read()
+    response = connection.getresponse()
+    return response.headers["X-Consul-Index"], response.read()
 
 
 def fan_out(agent, floor):
@@ -148,7 +148,7 @@ def fan_out(agent, floor):
     times, floors = [], []
     try:
         for number in range(ROUNDS):
-            index, answer = index_of(agent, path)
+            index, response = read_index(agent, path)
             clients.ask("?wait=5m&index=" + index)
             time.sleep(1)
             began = time.monotonic()
@@ -158,12 +158,12 @@ def fan_out(agent, floor):
             bare.ask()
             time.sleep(1)
             began = time.monotonic()
-            call(floor.port, "POST", "/", answer)
+            call(floor.port, "POST", "/", response)
             floors.append(bare.read() - began)
     finally:
         clients.close()
         bare.close()
-    return statistics.median(times), statistics.median(floors), len(answer)
+    return statistics.median(times), statistics.median(floors), len(response)
 
 
 def restart(agent):
@@ -197,7 +197,7 @@ def main():
         )
         waiting.ask()
         waiting.read()
-        waiting.ask("?wait=10m&index=" + index_of(agent, "/v1/health/service/service-1")[0])
+        waiting.ask("?wait=10m&index=" + read_index(agent, "/v1/health/service/service-1")[0])
         time.sleep(2)
         print("memory         %8.1f MiB with %d clients that wait" % (agent.read_memory_mib(), others), flush=True)
 

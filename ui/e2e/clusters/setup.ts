@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Agent, Estate, managementSecret, until } from './Estate';
+import { type Agent, Clusters, managementSecret, until } from './Clusters';
 import { seedMesh } from './mesh';
 import { seedSecured } from './secured';
 import { seed } from './seed';
@@ -11,21 +11,21 @@ const artifacts = resolve(import.meta.dirname, '../../../artifacts');
 export const binary = process.env.PRAETOR_BINARY ?? join(artifacts, 'bin/Praetor/debug/praetor');
 
 /** Logs and data stay here until the next run. */
-const folder = join(artifacts, 'web-ui/estate');
+const directory = join(artifacts, 'web-ui/clusters');
 
 /** Each run has loopback addresses of its own, so every agent can use the default ports. */
 const network = `127.${randomInt(100, 250)}.${randomInt(1, 250)}`;
 const metricsAddress = `${network}.9:8428`;
 const children: ChildProcess[] = [];
 
-/** Starts the clusters once for all tests, and returns the function that stops it. */
+/** Starts the clusters once for all tests, and returns the function that stops them. */
 export default async function setup() {
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true, force: true });
+  mkdirSync(directory, { recursive: true });
   process.on('exit', stop);
 
   const servers = [1, 2, 3].map((host) => `${network}.${host}`);
-  const estate = new Estate([
+  const clusters = new Clusters([
     ...[1, 2, 3].map((host) =>
       startAgent(`server-${host}`, host, { server: true, bootstrap_expect: 3, retry_join: servers }),
     ),
@@ -46,28 +46,30 @@ export default async function setup() {
   ]);
   start('metrics', 'victoria-metrics', [
     `-httpListenAddr=${metricsAddress}`,
-    `-storageDataPath=${folder}/metrics`,
+    `-storageDataPath=${directory}/metrics`,
     '-search.disableCache',
   ]);
 
   await until(
     'the agents of dc1 are in the catalog',
-    async () => (await estate.get<unknown[]>('/v1/health/state/passing')).length === 4,
+    async () => (await clusters.get<unknown[]>('/v1/health/state/passing')).length === 4,
   );
   for (const server of servers)
-    await until(`${server} knows the leader of dc2`, () => estate.get(`http://${server}:8500/v1/status/leader?dc=dc2`));
+    await until(`${server} knows the leader of dc2`, () =>
+      clusters.get(`http://${server}:8500/v1/status/leader?dc=dc2`),
+    );
   await until('the metrics server responds', () => fetch(`http://${metricsAddress}/health`));
-  await seed(estate, `http://${metricsAddress}`);
-  await seedSecured(estate.secured, await startProvider(`${estate.secured.url}/ui/oidc/callback`));
-  await seedMesh(estate.mesh, (name, parameters) => start(name, binary, parameters));
-  process.env.PRAETOR_ESTATE = JSON.stringify(estate.agents);
+  await seed(clusters, `http://${metricsAddress}`);
+  await seedSecured(clusters.secured, await startProvider(`${clusters.secured.url}/ui/oidc/callback`));
+  await seedMesh(clusters.mesh, (name, parameters) => start(name, binary, parameters));
+  process.env.PRAETOR_CLUSTERS = JSON.stringify(clusters.agents);
   return stop;
 }
 
 /** Starts the OpenID provider and returns its address, which the tests find in PRAETOR_ISSUER. */
 async function startProvider(redirectUri: string): Promise<string> {
   start('provider', process.execPath, [join(import.meta.dirname, 'oidc-provider.mjs'), '0', redirectUri]);
-  const issuer = () => /listening on (\S+)\n/.exec(readFileSync(join(folder, 'provider.log'), 'utf8'))?.[1] ?? '';
+  const issuer = () => /listening on (\S+)\n/.exec(readFileSync(join(directory, 'provider.log'), 'utf8'))?.[1] ?? '';
   await until('the OpenID provider listens', async () => issuer());
   process.env.PRAETOR_ISSUER = issuer();
   return issuer();
@@ -80,7 +82,7 @@ function startAgent(name: string, host: number, role: object): Agent {
     node_name: name,
     datacenter: 'dc1',
     primary_datacenter: 'dc1',
-    data_dir: join(folder, name),
+    data_dir: join(directory, name),
     bind_addr: address,
     client_addr: address,
     retry_interval: '1s',
@@ -99,13 +101,13 @@ function startAgent(name: string, host: number, role: object): Agent {
     },
     ...role,
   };
-  const file = join(folder, `${name}.json`);
+  const file = join(directory, `${name}.json`);
   writeFileSync(file, JSON.stringify(config));
   return { name, address, pid: start(name, binary, ['agent', '-config-file', file]) };
 }
 
 function start(name: string, program: string, parameters: string[]): number {
-  const log = openSync(join(folder, `${name}.log`), 'w');
+  const log = openSync(join(directory, `${name}.log`), 'w');
   const child = spawn(program, parameters, { stdio: ['ignore', log, log] });
   if (!child.pid) throw new Error(`${program} could not be started.`);
   children.push(child);

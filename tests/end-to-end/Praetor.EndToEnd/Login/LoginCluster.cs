@@ -6,7 +6,7 @@ using Praetor.EndToEnd.Tls;
 namespace Praetor.EndToEnd.Login;
 
 /// <summary>A server with access control, and the simulated providers of providers.mjs.</summary>
-public sealed class LoginEstate : IAsyncLifetime
+public sealed class LoginCluster : IAsyncLifetime
 {
     internal const string Management = "7b0c1d52-64a1-4c0e-9d55-0f3a8c1e2b47";
 

@@ -3,19 +3,19 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { until } from './Estate';
+import { until } from './Clusters';
 
 /** Starts nginx with these locations. The file `users` has the user `u` with the password `p`. Returns the function that stops it. */
 export async function startNginx(host: string, locations: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'praetor-nginx-'));
+  const directory = mkdtempSync(join(tmpdir(), 'praetor-nginx-'));
   const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((it) => `${it}_temp_path ${it};`);
-  writeFileSync(join(folder, 'users'), 'u:{PLAIN}p\n');
+  writeFileSync(join(directory, 'users'), 'u:{PLAIN}p\n');
   writeFileSync(
-    join(folder, 'nginx.conf'),
+    join(directory, 'nginx.conf'),
     `daemon off; master_process off; pid pid; events {}
      http { access_log off; ${temporary.join(' ')} server { listen ${host}; ${locations} } }`,
   );
-  const nginx = spawn('nginx', ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'], {
+  const nginx = spawn('nginx', ['-p', directory, '-e', 'stderr', '-c', 'nginx.conf'], {
     stdio: 'inherit',
     env: { PATH: `${process.env.PATH}:/usr/sbin` },
   });
@@ -24,6 +24,6 @@ export async function startNginx(host: string, locations: string) {
   return async () => {
     nginx.kill('SIGKILL');
     await exited;
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   };
 }

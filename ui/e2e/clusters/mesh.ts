@@ -1,17 +1,17 @@
 import { createServer } from 'node:http';
-import { buildAgentUrl, type Estate, until } from './Estate';
+import { buildAgentUrl, type Clusters, until } from './Clusters';
 
 const upstreamPort = 9100;
 
 /** Calls api through the sidecar of web. Gives the version that has responded, or the status of a rejection. */
-export async function callApi(mesh: Estate, path = '/') {
+export async function callApi(mesh: Clusters, path = '/') {
   const response = await fetch(`http://${mesh.agent('mesh-1').address}:${upstreamPort}${path}`);
   const text = await response.text();
   return response.ok ? text : response.status;
 }
 
 /** Calls api ten times a second while `observe` runs. */
-export async function withTraffic(mesh: Estate, path: string, observe: () => Promise<void>) {
+export async function withTraffic(mesh: Clusters, path: string, observe: () => Promise<void>) {
   const calls: Promise<unknown>[] = [];
   const timer = setInterval(() => calls.push(callApi(mesh, path)), 100);
   await observe().finally(() => clearInterval(timer));
@@ -19,7 +19,7 @@ export async function withTraffic(mesh: Estate, path: string, observe: () => Pro
 }
 
 /** Runs web on the server mesh-1 and two versions of api on the client mesh-2, with one built-in proxy for each agent. */
-export async function seedMesh(mesh: Estate, run: (name: string, parameters: string[]) => number) {
+export async function seedMesh(mesh: Clusters, run: (name: string, parameters: string[]) => number) {
   await until('the mesh has a leader', () =>
     mesh.put('/v1/config', { Kind: 'proxy-defaults', Name: 'global', Config: { protocol: 'http' } }),
   );
@@ -51,7 +51,7 @@ export async function seedMesh(mesh: Estate, run: (name: string, parameters: str
   await until('a peering waits', () => mesh.send('POST', '/v1/peering/token', { PeerName: 'east' }));
 }
 
-async function serve(mesh: Estate, Name: string, number: number) {
+async function serve(mesh: Clusters, Name: string, number: number) {
   const agent = mesh.agent(Name === 'web' ? 'mesh-1' : 'mesh-2');
   const [ID, version, Address, Port] = [`${Name}-${number}`, `v${number}`, agent.address, 9000 + number];
   createServer(({ url }, response) => response.writeHead(url === '/broken' ? 500 : 200).end(version))

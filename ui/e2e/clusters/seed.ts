@@ -1,4 +1,4 @@
-import { type Estate, until } from './Estate';
+import { type Clusters, until } from './Clusters';
 
 /** Nodes without an agent. */
 const hosts = ['app-2', 'app-3', 'app-4', 'db-1', 'db-2', 'edge-1'];
@@ -21,19 +21,19 @@ const failures: Record<string, object> = {
 };
 
 /** Fills the clusters with the services and keys of a small shop. Tests change only what they add themselves. */
-export async function seed(estate: Estate, metricsUrl: string) {
-  await estate.send('POST', `${metricsUrl}/api/v1/import/prometheus`, requestCounts('payments'));
-  await seedNodes(estate);
-  await seedServices(estate);
-  await seedKeys(estate);
-  await estate.send('POST', '/v1/query', { Name: 'cache', Service: { Service: 'redis' } });
-  await estate.put('/v1/event/fire/deploy', 'release 42');
-  await until('the coordinates are written', () => seedCoordinates(estate));
+export async function seed(clusters: Clusters, metricsUrl: string) {
+  await clusters.send('POST', `${metricsUrl}/api/v1/import/prometheus`, requestCounts('payments'));
+  await seedNodes(clusters);
+  await seedServices(clusters);
+  await seedKeys(clusters);
+  await clusters.send('POST', '/v1/query', { Name: 'cache', Service: { Service: 'redis' } });
+  await clusters.put('/v1/event/fire/deploy', 'release 42');
+  await until('the coordinates are written', () => seedCoordinates(clusters));
 }
 
-async function seedNodes(estate: Estate) {
+async function seedNodes(clusters: Clusters) {
   for (const [index, Node] of hosts.entries()) {
-    await estate.put('/v1/catalog/register', {
+    await clusters.put('/v1/catalog/register', {
       Node,
       Address: `10.0.1.${10 + index}`,
       NodeMeta: { zone: `eu-west-1${'abc'[index % 3]}`, rack: `r${index + 1}` },
@@ -43,20 +43,20 @@ async function seedNodes(estate: Estate) {
 }
 
 /** The leader writes coordinates in batches, and loses a batch if it steps down. Returns whether all are written. */
-async function seedCoordinates(estate: Estate) {
+async function seedCoordinates(clusters: Clusters) {
   for (const [index, Node] of hosts.entries()) {
     const Vec = [0.0006 * index, 0.0008 * index, 0, 0, 0, 0, 0, 0];
-    await estate.put('/v1/coordinate/update', { Node, Coord: { Vec, Error: 0.2, Adjustment: 0, Height: 0.0001 } });
+    await clusters.put('/v1/coordinate/update', { Node, Coord: { Vec, Error: 0.2, Adjustment: 0, Height: 0.0001 } });
   }
-  const written = await estate.get<{ Node: string }[]>('/v1/coordinate/nodes');
+  const written = await clusters.get<{ Node: string }[]>('/v1/coordinate/nodes');
   return hosts.every((host) => written.some(({ Node }) => Node === host));
 }
 
-async function seedServices(estate: Estate) {
+async function seedServices(clusters: Clusters) {
   for (const { nodes, source, ...service } of services) {
     for (const [index, Node] of nodes.entries()) {
       const ID = `${service.Service}-${index + 1}`;
-      await estate.put('/v1/catalog/register', {
+      await clusters.put('/v1/catalog/register', {
         Node,
         SkipNodeUpdate: true,
         Service: { ...service, ID, Meta: { team: 'shop', commit: '4f2a9c1', 'external-source': source } },
@@ -72,7 +72,7 @@ async function seedServices(estate: Estate) {
       });
     }
   }
-  await estate.put('/v1/agent/service/register', {
+  await clusters.put('/v1/agent/service/register', {
     Name: 'web',
     ID: 'web-4',
     Port: 8080,
@@ -80,7 +80,7 @@ async function seedServices(estate: Estate) {
     Check: { Name: 'Heartbeat', TTL: '24h', Status: 'passing' },
   });
   await until('dc2 accepts a registration', () =>
-    estate.put('/v1/catalog/register', {
+    clusters.put('/v1/catalog/register', {
       Datacenter: 'dc2',
       Node: 'store-1',
       Address: '10.1.0.7',
@@ -89,8 +89,8 @@ async function seedServices(estate: Estate) {
   );
 }
 
-async function seedKeys(estate: Estate) {
-  await estate.putKeys([
+async function seedKeys(clusters: Clusters) {
+  await clusters.putKeys([
     [
       'config/web/settings.json',
       `${JSON.stringify({ timeout: '5s', retries: 3, features: { newCheckout: true } }, null, 2)}\n`,
@@ -103,9 +103,9 @@ async function seedKeys(estate: Estate) {
     ]),
   ]);
   const session = JSON.parse(
-    await estate.put('/v1/session/create', { Name: 'postgres-leader', Node: 'db-1', NodeChecks: ['disk'] }),
+    await clusters.put('/v1/session/create', { Name: 'postgres-leader', Node: 'db-1', NodeChecks: ['disk'] }),
   );
-  await estate.put(`/v1/kv/service/postgres/leader?acquire=${session.ID}`, 'db-1');
+  await clusters.put(`/v1/kv/service/postgres/leader?acquire=${session.ID}`, 'db-1');
 }
 
 /** The counters that a sidecar proxy would export, from 20 minutes ago until the slowest run has ended. */

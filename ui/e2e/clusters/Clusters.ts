@@ -11,7 +11,7 @@ export const buildAgentUrl = (agent: Agent) => `http://${agent.address}:8500`;
 export const managementSecret = '5ec00000-0000-4000-8000-000000000001';
 
 /** The running agents: server-1 to server-3 and the client app-1 in dc1, dr-1, the server of dc2, and the clusters `secured` and `mesh`. */
-export class Estate {
+export class Clusters {
   constructor(
     readonly agents: Agent[],
     private readonly entry = { name: 'app-1', secret: '' },
@@ -19,12 +19,12 @@ export class Estate {
 
   /** Sends to secure-1, which denies by default, with the management token. */
   get secured() {
-    return new Estate(this.agents, { name: 'secure-1', secret: managementSecret });
+    return new Clusters(this.agents, { name: 'secure-1', secret: managementSecret });
   }
 
   /** Sends to mesh-1, the server of another cluster, in which proxies carry real calls. */
   get mesh() {
-    return new Estate(this.agents, { name: 'mesh-1', secret: '' });
+    return new Clusters(this.agents, { name: 'mesh-1', secret: '' });
   }
 
   /** The agent that serves the web UI in the tests. */
@@ -34,7 +34,7 @@ export class Estate {
 
   agent(name: string): Agent {
     const agent = this.agents.find((candidate) => candidate.name === name);
-    if (!agent) throw new Error(`The estate has no agent ${name}.`);
+    if (!agent) throw new Error(`The clusters has no agent ${name}.`);
     return agent;
   }
 
