@@ -66,7 +66,9 @@ def write(figures, conditions):
         parts.append(f"![Requests a second of Praetor beside its floors; the next table has the figures]({PLOT})")
     if comparisons:
         parts.append(
-            table(("what", "Praetor", "latency", "compared with", "share", "others", "steal"), map(build_row, comparisons))
+            table(
+                ("what", "Praetor", "latency", "compared with", "share", "others", "steal"), map(build_row, comparisons)
+            )
         )
     if singles:
         parts.append(table(("case", "figure", "what"), ((f"`{it.name}`", it.value, it.meaning) for it in singles)))

@@ -72,7 +72,9 @@ def main():
         limits = f"limits {{ http_max_conns_per_client = {options.services + 100} }}"
         flags = ["-dev", "-log-level=err", f"-bind={host}", f"-client={host}", "-hcl", limits]
         binary = os.path.abspath(options.agent or options.binary)
-        agent = AgentProcess("agent", flags, address=host, binary=binary, log=f"{directory}/agent.log").start(wait=False)
+        agent = AgentProcess("agent", flags, address=host, binary=binary, log=f"{directory}/agent.log").start(
+            wait=False
+        )
         stack.callback(agent.kill)
         until("the agent leads", lambda: b"serfHealth" in ask("GET", "/v1/health/state/passing"), agent)
         for service in range(options.services):

@@ -110,7 +110,7 @@ internal static class RaftBench
     {
         var directory = NewDirectory(options);
         List<TimeSpan> times;
-        await using (var group = await GroupBench.StartAsync(directory, static () => new CountingMachine()))
+        await using (var group = await ClusterBench.StartAsync(directory, static () => new CountingMachine()))
         {
             var leader = group.Leader;
             var command = new byte[options.Bytes];

@@ -32,7 +32,11 @@ print(f"{bootstrap['node']['cluster']} reaches its agent", json.dumps(bootstrap)
 recorded = json.loads(
     (pathlib.Path(__file__).resolve().parent / "../../unit/Praetor.Cli.Tests/Recordings/envoy-admin.json").read_text()
 )
-responses = {**recorded["resolver-failover-primary-down"], "certs": {"certificates": [{"cert_chain": [{}]}]}, "stats": {}}
+responses = {
+    **recorded["resolver-failover-primary-down"],
+    "certs": {"certificates": [{"cert_chain": [{}]}]},
+    "stats": {},
+}
 
 
 class Admin(http.server.BaseHTTPRequestHandler):

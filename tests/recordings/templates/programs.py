@@ -417,7 +417,9 @@ def syncs(bench, directory, stack):
         if seen != (14, text, None):
             raise Wrong(f"after a failed {call} the exit code, the file and the command's file are {seen}")
     order = r'fdatasync\(\d+<@DIR@/\.praetor-.*rename.*/out\.txt".*fsync\(\d+<@DIR@>.*execve.*touch'
-    if traced("-e", "trace=fdatasync,fsync,/^rename,execve") != 0 or not re.search(order, directory.read("calls"), re.S):
+    if traced("-e", "trace=fdatasync,fsync,/^rename,execve") != 0 or not re.search(
+        order, directory.read("calls"), re.S
+    ):
         raise Wrong(f"the calls are {directory.read('calls')}")
     # The first sync of each thread fails.
     failing = ["strace", "-fo", "calls", "-e", "trace=fsync", "-e", "inject=fsync:error=EIO:when=1"]
@@ -494,7 +496,10 @@ def certificate_names(bench, directory, stack):
     end(process)
     for name in "a", "d":
         directory.write("name", name)
-        if render(bench, directory, stack, template, "-once").wait(cases.TIMEOUT) != 0 or f"DNS:{name}x." not in shown():
+        if (
+            render(bench, directory, stack, template, "-once").wait(cases.TIMEOUT) != 0
+            or f"DNS:{name}x." not in shown()
+        ):
             raise Wrong(f"after a restart with the name {name} the certificate is {shown()}")
     if issued() - before != 3:
         raise Wrong(f"Vault has issued {issued() - before} certificates for three sets of names")

@@ -1,8 +1,8 @@
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>Agent commands that are given at a server for a client agent, under the default policy deny.</summary>
-[Collection(nameof(GuardedEstate))]
-public sealed class AgentCommandTests(GuardedEstate cluster)
+[Collection(nameof(GuardedCluster))]
+public sealed class AgentCommandTests(GuardedCluster cluster)
 {
     private const string Management = TokenRequests.Management;
 

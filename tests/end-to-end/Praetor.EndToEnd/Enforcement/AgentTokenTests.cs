@@ -3,8 +3,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>The tokens that an agent uses itself.</summary>
-[Collection(nameof(GuardedEstate))]
-public sealed class AgentTokenTests(GuardedEstate cluster)
+[Collection(nameof(GuardedCluster))]
+public sealed class AgentTokenTests(GuardedCluster cluster)
 {
     private const string Management = TokenRequests.Management;
 

@@ -3,8 +3,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>What an agent keeps or streams for a token follows a change of that token.</summary>
-[Collection(nameof(GuardedEstate))]
-public sealed class ChangedTokenTests(GuardedEstate cluster)
+[Collection(nameof(GuardedCluster))]
+public sealed class ChangedTokenTests(GuardedCluster cluster)
 {
     private static readonly string[] Kept =
     [

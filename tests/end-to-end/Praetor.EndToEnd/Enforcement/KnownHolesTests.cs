@@ -6,8 +6,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>Published vulnerabilities of Consul and Nacos, and others of the same classes.</summary>
-[Collection(nameof(GuardedEstate))]
-public sealed class KnownHolesTests(GuardedEstate cluster)
+[Collection(nameof(GuardedCluster))]
+public sealed class KnownHolesTests(GuardedCluster cluster)
 {
     private const string Management = TokenRequests.Management;
 
@@ -59,7 +59,7 @@ public sealed class KnownHolesTests(GuardedEstate cluster)
                 )
             );
             Assert.All(
-                [Management, token.Secret, unknown, GuardedEstate.GossipKey],
+                [Management, token.Secret, unknown, GuardedCluster.GossipKey],
                 secret => Assert.DoesNotContain(secret, seen.ToString(), StringComparison.Ordinal)
             );
         }

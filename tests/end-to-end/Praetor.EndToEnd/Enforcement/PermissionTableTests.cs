@@ -9,8 +9,8 @@ namespace Praetor.EndToEnd.Enforcement;
 /// an expired one, a deleted one and a local one of another datacenter, after which nothing may have changed; then one
 /// with only the needed permissions, and a management token.
 /// </summary>
-[Collection(nameof(GuardedEstate))]
-public sealed partial class PermissionTableTests(GuardedEstate cluster)
+[Collection(nameof(GuardedCluster))]
+public sealed partial class PermissionTableTests(GuardedCluster cluster)
 {
     private static readonly string[] Writable =
     [

@@ -206,7 +206,7 @@ public static class DecoderFuzz
 
     private static IEnumerable<byte[]> Kept(string test, [CallerFilePath] string here = "")
     {
-        var file = Path.Combine(Path.GetDirectoryName(here)!, "Kept", $"{test}.txt"); // A source file is in a directory.
+        var file = Path.Combine(Path.GetDirectoryName(here)!, "Kept", $"{test}.txt"); // A source file has a directory.
         return File.Exists(file) ? File.ReadLines(file).Select(Convert.FromHexString) : [];
     }
 }

@@ -38,7 +38,7 @@ internal sealed class GoPeer : IAsyncDisposable
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         var peer = new GoPeer(process, host);
-        await TcpGroupTests.UntilAsync(() => peer.IsReady(), () => $"{host} does not respond");
+        await TcpClusterTests.UntilAsync(() => peer.IsReady(), () => $"{host} does not respond");
         return peer;
     }
 

@@ -39,7 +39,7 @@ public sealed class GoPeerTests
         await HasAsync(second, "00aa", "00bb");
 
         await peer.PostAsync("/transfer?id=one");
-        await TcpGroupTests.UntilAsync(() => first.Node.ServesNewest, () => $"{first.Node.View}");
+        await TcpClusterTests.UntilAsync(() => first.Node.ServesNewest, () => $"{first.Node.View}");
         var outcome = await first.Node.ProposeAsync(
             new byte[] { 0, 0xcc },
             LogEntryType.Command,
@@ -47,7 +47,7 @@ public sealed class GoPeerTests
         );
         Assert.True(outcome.IsApplied);
         await HasAsync(second, "00aa", "00bb", "00cc");
-        await TcpGroupTests.UntilAsync(
+        await TcpClusterTests.UntilAsync(
             () => peer.Entries(1).Contains("00cc", StringComparison.Ordinal),
             () => "the Go server has no entry of our leader"
         );
@@ -62,7 +62,7 @@ public sealed class GoPeerTests
         await peer.RestoreAsync(snapshot);
         foreach (var member in (TcpMember[])[first, second])
         {
-            await TcpGroupTests.UntilAsync(
+            await TcpClusterTests.UntilAsync(
                 () => member.Raw.Installed.AsSpan().SequenceEqual(snapshot),
                 () => $"{member.Server.Id} has {member.Raw.Installed.Length} bytes; {member.Node.View}"
             );
@@ -79,7 +79,7 @@ public sealed class GoPeerTests
         await using var leader = NewMember("one", "127.0.13.15:8300");
         await leader.StartAsync();
         await leader.Node.BootstrapAsync(new ServerConfiguration([leader.Server]), CancellationToken.None);
-        await TcpGroupTests.UntilAsync(() => leader.Node.ServesNewest, () => $"{leader.Node.View}");
+        await TcpClusterTests.UntilAsync(() => leader.Node.ServesNewest, () => $"{leader.Node.View}");
         for (var n = 0; n < 100; n++)
         {
             await leader.Node.ProposeAsync(new byte[] { 0, (byte)n }, LogEntryType.Command, CancellationToken.None);
@@ -94,7 +94,7 @@ public sealed class GoPeerTests
         );
         Assert.Equal(GroupStatus.Done, added);
         await leader.Node.ProposeAsync(new byte[] { 0, 0xdd }, LogEntryType.Command, CancellationToken.None);
-        await TcpGroupTests.UntilAsync(
+        await TcpClusterTests.UntilAsync(
             () => peer.Entries(1).Contains("00dd", StringComparison.Ordinal),
             () => $"the Go server has no entry behind our snapshot; {leader.Node.View}"
         );
@@ -118,7 +118,7 @@ public sealed class GoPeerTests
         await AppendAsync(peer.Address, term: 2, previous: 1, commit: 2, []);
         await AppendAsync(peer.Address, term: 2, previous: 1, commit: 3, [.. Entries(2, 3, term: 2)]);
 
-        await TcpGroupTests.UntilAsync(() => AppliedTerms(peer).Count == 3, () => peer.Entries(1));
+        await TcpClusterTests.UntilAsync(() => AppliedTerms(peer).Count == 3, () => peer.Entries(1));
         Assert.Equal([1, 2, 2], AppliedTerms(peer));
     }
 
@@ -155,7 +155,7 @@ public sealed class GoPeerTests
         LogEntry[] log = [ConfigurationCodec.FirstEntry(group), .. Entries(2, 200, term: 1)];
         await AppendAsync(leader.Server.Address, term: 2, previous: 0, commit: 100, log);
 
-        await TcpGroupTests.UntilAsync(() => AppliedTerms(peer).Count == 100, () => $"{peer.State()}");
+        await TcpClusterTests.UntilAsync(() => AppliedTerms(peer).Count == 100, () => $"{peer.State()}");
         Assert.All(AppliedTerms(peer), static term => Assert.Equal(1, term));
     }
 
@@ -209,13 +209,13 @@ public sealed class GoPeerTests
     }
 
     private static Task HasAsync(TcpMember member, params string[] entries) =>
-        TcpGroupTests.UntilAsync(
+        TcpClusterTests.UntilAsync(
             () => member.Raw.Entries.SequenceEqual(entries),
             () => $"{member.Server.Id} has {string.Join(' ', member.Raw.Entries)}; {member.Node.View}"
         );
 
     private static Task UntilAsync(GoPeer peer, string property, string value) =>
-        TcpGroupTests.UntilAsync(
+        TcpClusterTests.UntilAsync(
             () => peer.State().GetProperty(property).GetString() == value,
             () => $"{peer.State()}"
         );

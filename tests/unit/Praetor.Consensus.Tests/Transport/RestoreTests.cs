@@ -15,8 +15,8 @@ public sealed class RestoreTests
     [InlineData(3, 18420)]
     public async Task All_servers_have_the_restored_state_and_what_is_written_afterwards(int count, int port)
     {
-        await using var group = await TcpGroup.StartAsync(port, count);
-        var leader = await group.LeaderAsync();
+        await using var cluster = await TcpCluster.StartAsync(port, count);
+        var leader = await cluster.LeaderAsync();
         await WriteAsync(leader, "a", "b");
         var saved = await leader.Node.TakeSnapshotAsync(CancellationToken.None);
         await using var state = leader.Node.OpenSnapshot(saved);
@@ -35,9 +35,9 @@ public sealed class RestoreTests
 
         Assert.True(leader.Node.View.LastLog > before);
         await WriteAsync(leader, "c");
-        foreach (var member in group.Members)
+        foreach (var member in cluster.Members)
         {
-            await TcpGroupTests.UntilAsync(
+            await TcpClusterTests.UntilAsync(
                 () => member.Node.Applied >= leader.Node.Applied,
                 () => $"{member.Server.Id}: {member.Node.View}"
             );
@@ -48,8 +48,8 @@ public sealed class RestoreTests
     [Fact]
     public async Task Log_continues_after_the_index_of_the_archive()
     {
-        await using var group = await TcpGroup.StartAsync(18430, 1);
-        var leader = await group.LeaderAsync();
+        await using var cluster = await TcpCluster.StartAsync(18430, 1);
+        var leader = await cluster.LeaderAsync();
         await WriteAsync(leader, "a");
         var saved = await leader.Node.TakeSnapshotAsync(CancellationToken.None);
         using var upload = leader.Node.BeginRestore();
@@ -65,14 +65,14 @@ public sealed class RestoreTests
     [Fact]
     public async Task Follower_rejects_a_restore_and_keeps_its_state()
     {
-        await using var group = await TcpGroup.StartAsync(18440, 3);
-        var leader = await group.LeaderAsync();
+        await using var cluster = await TcpCluster.StartAsync(18440, 3);
+        var leader = await cluster.LeaderAsync();
         await WriteAsync(leader, "a");
-        var follower = group.Members.First(member => member != leader);
+        var follower = cluster.Members.First(member => member != leader);
         using var upload = follower.Node.BeginRestore();
         Assert.Equal(GroupStatus.NotLeader, await follower.Node.RestoreAsync(upload, default));
         await WriteAsync(leader, "b");
-        await TcpGroupTests.UntilAsync(() => follower.Machine.Commands.Count() == 2, () => $"{follower.Node.View}");
+        await TcpClusterTests.UntilAsync(() => follower.Machine.Commands.Count() == 2, () => $"{follower.Node.View}");
     }
 
     private static async Task WriteAsync(TcpMember leader, params string[] commands)

@@ -9,9 +9,9 @@ internal static class Reply
     public static IReadOnlyList<RecordType> Types => [RecordType.Cname, RecordType.Txt, RecordType.A, RecordType.Aaaa];
 
     /// <summary>A response without records.</summary>
-    public static byte[] Empty(ReadOnlySpan<byte> question, ResponseCode code)
+    public static byte[] Empty(ReadOnlySpan<byte> query, ResponseCode code)
     {
-        byte[] reply = [.. question];
+        byte[] reply = [.. query];
         (reply[2], reply[3], reply[11]) = (0x81, (byte)(0x80 | (int)code), 0);
         return reply;
     }
@@ -20,12 +20,12 @@ internal static class Reply
     /// A response that the name is an alias of host.example.org, which has an IPv4 and an IPv6 address. Names are
     /// compressed.
     /// </summary>
-    /// <param name="question">Asks without EDNS for a name of two or more labels below example.org.</param>
-    public static byte[] ToHosts(ReadOnlySpan<byte> question)
+    /// <param name="query">Asks without EDNS for a name of two or more labels below example.org.</param>
+    public static byte[] ToHosts(ReadOnlySpan<byte> query)
     {
-        var reply = Empty(question, ResponseCode.NoError).ToList();
+        var reply = Empty(query, ResponseCode.NoError).ToList();
         reply[7] = (byte)Types.Count;
-        var parent = (byte)(13 + question[12]);
+        var parent = (byte)(13 + query[12]);
         var host = (byte)(reply.Count + 12);
         Add(RecordType.Cname, 12, [4, .. "host"u8, 0xC0, parent]);
         Add(RecordType.Txt, 12, [2, .. "hi"u8]);

@@ -64,9 +64,9 @@ internal sealed class StubRecursor : IAsyncDisposable
                 await using var stream = new NetworkStream(connection);
                 var prefix = new byte[2];
                 await stream.ReadExactlyAsync(prefix);
-                var question = new byte[BinaryPrimitives.ReadUInt16BigEndian(prefix)];
-                await stream.ReadExactlyAsync(question);
-                foreach (var message in Respond(question))
+                var query = new byte[BinaryPrimitives.ReadUInt16BigEndian(prefix)];
+                await stream.ReadExactlyAsync(query);
+                foreach (var message in Respond(query))
                 {
                     BinaryPrimitives.WriteUInt16BigEndian(prefix, (ushort)message.Length);
                     await stream.WriteAsync((byte[])[.. prefix, .. message]);
@@ -79,13 +79,13 @@ internal sealed class StubRecursor : IAsyncDisposable
         }
     }
 
-    private List<byte[]> Respond(byte[] question)
+    private List<byte[]> Respond(byte[] query)
     {
         lock (Questions)
         {
-            Questions.Add(question);
+            Questions.Add(query);
         }
 
-        return [.. _respond(question)];
+        return [.. _respond(query)];
     }
 }

@@ -73,9 +73,9 @@ public sealed class QueryMessageTests
         var catalog = new FakeCatalog();
         catalog.Add("n1", "10.0.0.1", "redis", 6379, HealthStatus.Passing);
         var client = new Client(catalog, Client.Settings with { AltDomain = "alt.test" });
-        var questions = Capture.All.Select(capture => capture.Question).ToArray();
+        var queries = Capture.All.Select(capture => capture.Question).ToArray();
         var mutated =
-            from question in Gen.OneOf(questions)
+            from question in Gen.OneOf(queries)
             from changes in Gen.Select(Gen.Int[0, question.Length - 1], Gen.Byte).Array[0, 6]
             from length in Gen.Int[0, question.Length]
             from tail in Gen.Byte.Array[0, 20]

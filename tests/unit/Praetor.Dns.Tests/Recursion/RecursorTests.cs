@@ -29,30 +29,30 @@ public sealed class RecursorTests
     [InlineData("9.9.9.9.in-addr.arpa", nameof(Transport.Udp))]
     public async Task Query_outside_our_zones_gets_the_response_of_the_recursor(string name, string transport)
     {
-        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
-        var question = Client.Query(name, RecordType.A, id: 77);
+        await using var recursor = new StubRecursor(static query => [Reply.ToHosts(query)]);
+        var query = Client.Query(name, RecordType.A, id: 77);
 
-        var response = await AskAsync(question, Enum.Parse<Transport>(transport), recursor.Address);
+        var response = await AskAsync(query, Enum.Parse<Transport>(transport), recursor.Address);
 
-        Assert.Equal(Reply.ToHosts(question), response);
-        Assert.Equal(question[2..], Assert.Single(recursor.Questions)[2..]);
+        Assert.Equal(Reply.ToHosts(query), response);
+        Assert.Equal(query[2..], Assert.Single(recursor.Questions)[2..]);
     }
 
     [Fact]
     public async Task Next_recursor_is_tried_after_a_refusal_a_failure_or_a_timeout()
     {
-        await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
+        await using var rejecting = new StubRecursor(static query => [Reply.Empty(query, ResponseCode.Refused)]);
         await using var silent = new StubRecursor(_ =>
         {
             _clock.Advance(RecursorTimeout);
             return [];
         });
-        await using var knowing = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.NameError)]);
+        await using var knowing = new StubRecursor(static query => [Reply.Empty(query, ResponseCode.NameError)]);
         var closed = new IPEndPoint(IPAddress.Loopback, 1);
-        var question = Client.Query("www.example.org", RecordType.A);
+        var query = Client.Query("www.example.org", RecordType.A);
 
         var response = await AskAsync(
-            question,
+            query,
             Transport.Udp,
             rejecting.Address,
             silent.Address,
@@ -60,14 +60,14 @@ public sealed class RecursorTests
             knowing.Address
         );
 
-        Assert.Equal(Reply.Empty(question, ResponseCode.NameError), response);
+        Assert.Equal(Reply.Empty(query, ResponseCode.NameError), response);
         Assert.Equal((1, 1), (rejecting.Questions.Count, silent.Questions.Count));
     }
 
     [Fact]
     public async Task Query_gets_SERVFAIL_when_every_recursor_returns_REFUSED()
     {
-        await using var rejecting = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
+        await using var rejecting = new StubRecursor(static query => [Reply.Empty(query, ResponseCode.Refused)]);
 
         foreach (var name in new[] { "www.example.org", "9.9.9.9.in-addr.arpa" })
         {
@@ -81,21 +81,21 @@ public sealed class RecursorTests
     [Fact]
     public async Task A_response_that_belongs_to_another_query_is_ignored()
     {
-        await using var recursor = new StubRecursor(static question =>
+        await using var recursor = new StubRecursor(static query =>
         {
-            var forged = Reply.ToHosts(question);
+            var forged = Reply.ToHosts(query);
             forged[0] ^= 1;
-            return [forged, [], Reply.ToHosts(question)];
+            return [forged, [], Reply.ToHosts(query)];
         });
-        var question = Client.Query("www.example.org", RecordType.A);
+        var query = Client.Query("www.example.org", RecordType.A);
 
-        Assert.Equal(Reply.ToHosts(question), await AskAsync(question, Transport.Udp, recursor.Address));
+        Assert.Equal(Reply.ToHosts(query), await AskAsync(query, Transport.Udp, recursor.Address));
     }
 
     [Fact]
     public async Task CNAME_to_an_external_host_comes_with_the_addresses_from_the_recursor()
     {
-        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
+        await using var recursor = new StubRecursor(static query => [Reply.ToHosts(query)]);
         _catalog.AddNode("ext", "www.example.org");
         _catalog.Add(
             _catalog.AddNode("n", "10.1.0.1"),
@@ -122,7 +122,7 @@ public sealed class RecursorTests
     [Fact]
     public async Task ANY_query_gets_all_records_of_an_external_host()
     {
-        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
+        await using var recursor = new StubRecursor(static query => [Reply.ToHosts(query)]);
         _catalog.AddNode("ext", "www.example.org");
 
         var response = await AskAsync(Client.Query("ext.node.consul", RecordType.Any), Transport.Tcp, recursor.Address);
@@ -157,7 +157,7 @@ public sealed class RecursorTests
     [InlineData(1, "home.arpa")]
     public async Task Service_with_external_hosts_always_gets_an_address(int hostCount, string domain)
     {
-        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
+        await using var recursor = new StubRecursor(static query => [Reply.ToHosts(query)]);
         for (var n = 0; n < hostCount; n++)
         {
             _catalog.Add($"n{n}", $"h{n}.{domain}", "ext", 80);
@@ -181,13 +181,13 @@ public sealed class RecursorTests
             RecursorTimeout = Timeout.InfiniteTimeSpan,
         };
         using var stop = new CancellationTokenSource();
-        var question = Client.Query("www.example.org", RecordType.A);
+        var query = Client.Query("www.example.org", RecordType.A);
         var waiting = Enumerable
             .Range(0, Recursors.RunningMax)
-            .Select(_ => _recursors.AskAsync(question, Transport.Udp, settings, stop.Token).AsTask())
+            .Select(_ => _recursors.AskAsync(query, Transport.Udp, settings, stop.Token).AsTask())
             .ToList();
 
-        Assert.Null(await _recursors.AskAsync(question, Transport.Udp, settings, stop.Token));
+        Assert.Null(await _recursors.AskAsync(query, Transport.Udp, settings, stop.Token));
         Assert.All(waiting, static task => Assert.False(task.IsCompleted));
 
         stop.Cancel();
@@ -197,7 +197,7 @@ public sealed class RecursorTests
     private Task<byte[]> AskAsync(string name, RecordType type, StubRecursor recursor) =>
         AskAsync(Client.Query(name, type), Transport.Udp, recursor.Address);
 
-    private async Task<byte[]> AskAsync(byte[] question, Transport transport, params EndPoint[] recursors)
+    private async Task<byte[]> AskAsync(byte[] query, Transport transport, params EndPoint[] recursors)
     {
         var settings = Client.Settings with { NodeTtl = 5, Recursors = recursors, RecursorTimeout = RecursorTimeout };
         using var metrics = new DnsMetrics(meters: null, "alpha");
@@ -210,13 +210,13 @@ public sealed class RecursorTests
             new Random(_seed)
         );
         var response = new byte[65535];
-        var beginning = responder.Begin(question, transport, Sender, response, CancellationToken.None);
+        var beginning = responder.Begin(query, transport, Sender, response, CancellationToken.None);
         if (beginning.HasResponse)
         {
             return response[..beginning.Length];
         }
 
         var found = await beginning.Finding;
-        return response[..responder.Finish(question, transport, found, response)];
+        return response[..responder.Finish(query, transport, found, response)];
     }
 }

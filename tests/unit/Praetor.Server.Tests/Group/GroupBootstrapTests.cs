@@ -11,25 +11,25 @@ public sealed class GroupBootstrapTests
     [Fact]
     public async Task Three_servers_that_expect_three_bootstrap_one_cluster()
     {
-        await using var group = new ServerGroup();
-        await group.StartAsync(new GroupServerOptions("a", 8401) { Expect = 3 });
-        await group.StartAsync(new GroupServerOptions("b", 8402) { Expect = 3 });
-        await group.UntilAsync("two servers see each other", () => group.Servers.All(static it => it.MemberCount == 2));
-        Assert.All(group.Servers, static it => Assert.Empty(it.Raft.Configuration.Servers));
+        await using var cluster = new ServerCluster();
+        await cluster.StartAsync(new ClusterServerOptions("a", 8401) { Expect = 3 });
+        await cluster.StartAsync(new ClusterServerOptions("b", 8402) { Expect = 3 });
+        await cluster.UntilAsync("two servers see each other", () => cluster.Servers.All(static it => it.MemberCount == 2));
+        Assert.All(cluster.Servers, static it => Assert.Empty(it.Raft.Configuration.Servers));
 
-        await group.StartAsync(new GroupServerOptions("c", 8403) { Expect = 3 });
+        await cluster.StartAsync(new ClusterServerOptions("c", 8403) { Expect = 3 });
         string[] addresses = ["127.0.0.1:8401", "127.0.0.1:8402", "127.0.0.1:8403"];
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "all follow one leader and have the configuration, which one that founds late gets from the leader",
             () =>
-                group.Leader is { } leader
-                && group.Servers.All(it =>
+                cluster.Leader is { } leader
+                && cluster.Servers.All(it =>
                     it.Raft.Leader?.Id == leader.Options.Id
                     && it.Raft.Configuration.Servers.Select(static server => server.Address).SequenceEqual(addresses)
                 )
         );
         Assert.Contains(
-            group.Log.Lines,
+            cluster.Log.Lines,
             static it =>
                 it.Text
                 == "Found expected number of peers, attempting bootstrap: "
@@ -41,17 +41,17 @@ public sealed class GroupBootstrapTests
     [Fact]
     public async Task Three_servers_that_expect_two_and_join_at_once_bootstrap_one_cluster()
     {
-        await using var group = new ServerGroup();
+        await using var cluster = new ServerCluster();
         await Task.WhenAll(
             Enumerable
                 .Range(1, 3)
-                .Select(n => group.StartAsync(new GroupServerOptions($"s{n}", 8410 + n) { Expect = 2 }))
+                .Select(n => cluster.StartAsync(new ClusterServerOptions($"s{n}", 8410 + n) { Expect = 2 }))
         );
-        await group.UntilAsync(
-            "all follow one leader in a group of three",
+        await cluster.UntilAsync(
+            "all follow one leader in a cluster of three",
             () =>
-                group.Leader is { } leader
-                && group.Servers.All(it =>
+                cluster.Leader is { } leader
+                && cluster.Servers.All(it =>
                     it.Raft.Leader?.Id == leader.Options.Id && it.Raft.Configuration.Servers.Count == 3
                 )
         );
@@ -60,14 +60,14 @@ public sealed class GroupBootstrapTests
     [Fact]
     public async Task Server_does_not_bootstrap_when_another_reports_an_existing_cluster()
     {
-        await using var group = new ServerGroup();
-        group.AddElsewhere(new GroupServerOptions("b", 8402), "127.0.0.1:8402");
-        var server = await group.StartAsync(new GroupServerOptions("a", 8401) { Expect = 2 });
+        await using var cluster = new ServerCluster();
+        cluster.AddElsewhere(new ClusterServerOptions("b", 8402), "127.0.0.1:8402");
+        var server = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { Expect = 2 });
 
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "it is logged",
             () =>
-                group.Log.Lines.Any(static it =>
+                cluster.Log.Lines.Any(static it =>
                     it.Text.StartsWith(
                         "Existing Raft peers reported by b, disabling bootstrap",
                         StringComparison.Ordinal
@@ -80,17 +80,17 @@ public sealed class GroupBootstrapTests
     [Fact]
     public async Task Servers_that_expect_different_numbers_do_not_bootstrap()
     {
-        await using var group = new ServerGroup();
-        await group.StartAsync(new GroupServerOptions("a", 8401) { Expect = 2 });
-        await group.StartAsync(new GroupServerOptions("b", 8402) { Expect = 3 });
+        await using var cluster = new ServerCluster();
+        await cluster.StartAsync(new ClusterServerOptions("a", 8401) { Expect = 2 });
+        await cluster.StartAsync(new ClusterServerOptions("b", 8402) { Expect = 3 });
 
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "both log the conflict",
             () =>
-                group.Log.Lines.Count(static it =>
+                cluster.Log.Lines.Count(static it =>
                     it.Text.StartsWith("Member has a conflicting expect value.", StringComparison.Ordinal)
                 ) == 2
         );
-        Assert.All(group.Servers, static it => Assert.Empty(it.Raft.Configuration.Servers));
+        Assert.All(cluster.Servers, static it => Assert.Empty(it.Raft.Configuration.Servers));
     }
 }

@@ -10,16 +10,16 @@ public sealed class GroupReconcilerTests
     [Fact]
     public async Task A_server_that_joins_is_added_and_one_that_leaves_is_removed()
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
 
         // A read replica, because autopilot may give any other server a vote at once, and the first could then not
         // remove it alone.
-        var second = await group.StartAsync(new GroupServerOptions("b", 8402) { IsReadReplica = true });
-        await group.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
+        var second = await cluster.StartAsync(new ClusterServerOptions("b", 8402) { IsReadReplica = true });
+        await cluster.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
 
-        await group.LeaveAsync(second);
-        await group.UntilAsync("the second is removed", () => first.Raft.Configuration.Servers.Count == 1);
+        await cluster.LeaveAsync(second);
+        await cluster.UntilAsync("the second is removed", () => first.Raft.Configuration.Servers.Count == 1);
         Assert.True(first.Raft.IsLeader);
     }
 
@@ -30,27 +30,27 @@ public sealed class GroupReconcilerTests
     [InlineData(false, true)]
     public async Task A_server_of_another_cluster_is_not_added(bool isConsulWithAcls, bool isBootstrap)
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
-        var other = new GroupServerOptions("b", 8402) { Build = "1.16.4:", IsBootstrap = isBootstrap };
-        group.AddElsewhere(
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
+        var other = new ClusterServerOptions("b", 8402) { Build = "1.16.4:", IsBootstrap = isBootstrap };
+        cluster.AddElsewhere(
             other,
             isConsulWithAcls ? null : [other.Id, new ServerId("lost")],
             ["127.0.0.1:8402", "127.0.0.1:8401"]
         );
 
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "it is logged",
             () =>
-                group.Log.Lines.Any(static it =>
+                cluster.Log.Lines.Any(static it =>
                     it.Text.StartsWith("Server b belongs to another Raft cluster", StringComparison.Ordinal)
                 )
         );
 
         // When a third one is in the cluster, the second has been decided on.
-        await group.StartAsync(new GroupServerOptions("c", 8403));
-        await group.UntilAsync("the third is added", () => first.Raft.Configuration.Servers.Count > 1);
+        await cluster.StartAsync(new ClusterServerOptions("c", 8403));
+        await cluster.UntilAsync("the third is added", () => first.Raft.Configuration.Servers.Count > 1);
         Assert.Equal(
             ["127.0.0.1:8401", "127.0.0.1:8403"],
             first.Raft.Configuration.Servers.Select(static it => it.Address)
@@ -66,12 +66,12 @@ public sealed class GroupReconcilerTests
     [InlineData(true)]
     public async Task A_server_that_remembers_this_cluster_at_old_addresses_is_added(bool hasAccessControl)
     {
-        await using var group = new ServerGroup { IsGuardedElsewhere = hasAccessControl };
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
-        group.AddElsewhere(new GroupServerOptions("b", 8402), [first.Options.Id], ["10.0.0.1:8300", "10.0.0.2:8300"]);
+        await using var cluster = new ServerCluster { IsGuardedElsewhere = hasAccessControl };
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
+        cluster.AddElsewhere(new ClusterServerOptions("b", 8402), [first.Options.Id], ["10.0.0.1:8300", "10.0.0.2:8300"]);
 
-        await group.UntilAsync("it is added", () => first.Raft.Configuration.Servers.Count == 2);
+        await cluster.UntilAsync("it is added", () => first.Raft.Configuration.Servers.Count == 2);
     }
 
     /// <summary>
@@ -81,21 +81,21 @@ public sealed class GroupReconcilerTests
     [Fact]
     public async Task A_server_that_does_not_respond_is_not_added_until_it_does()
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
-        group.AddSilent(new GroupServerOptions("b", 8402));
-        await group.UntilAsync(
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
+        cluster.AddSilent(new ClusterServerOptions("b", 8402));
+        await cluster.UntilAsync(
             "it is logged",
             () =>
-                group.Log.Lines.Any(static it =>
+                cluster.Log.Lines.Any(static it =>
                     it.Text.StartsWith("Server b at 127.0.0.1:8402 cannot be added", StringComparison.Ordinal)
                 )
         );
         Assert.Single(first.Raft.Configuration.Servers);
 
-        var second = await group.StartAsync(new GroupServerOptions("b", 8402));
-        await group.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
+        var second = await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        await cluster.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
     }
 
     /// <summary>Bug: the check had no deadline of its own, so that it held back autopilot.</summary>
@@ -122,15 +122,15 @@ public sealed class GroupReconcilerTests
     [Fact]
     public async Task A_server_that_lost_its_data_replaces_the_one_at_its_address()
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        var second = await group.StartAsync(new GroupServerOptions("b", 8402));
-        await group.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        var second = await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        await cluster.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
 
-        await group.KillAsync(second);
-        var replaced = await group.StartAsync(new GroupServerOptions("b", 8402) { Id = new ServerId("new-id") });
+        await cluster.KillAsync(second);
+        var replaced = await cluster.StartAsync(new ClusterServerOptions("b", 8402) { Id = new ServerId("new-id") });
 
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "the new one takes the old one's place",
             () =>
                 replaced.Raft.Configuration.Servers is [var one, var other]

@@ -13,16 +13,16 @@ public sealed class StaleReadTests
     [Fact]
     public async Task Server_that_lost_its_leader_says_how_old_its_responses_are()
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        var second = await group.StartAsync(new GroupServerOptions("b", 8402));
-        await group.UntilAsync(
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        var second = await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        await cluster.UntilAsync(
             "the second votes",
             () => second.Raft is { Leader: not null, Configuration.VoterCount: 2 }
         );
 
-        await group.KillAsync(first);
-        await group.UntilAsync("the second has no leader", () => second.Raft.Leader is null);
+        await cluster.KillAsync(first);
+        await cluster.UntilAsync("the second has no leader", () => second.Raft.Leader is null);
 
         var request = new DCSpecificRequest { AllowStale = true };
         var reply = await second.Link.CallAsync(CatalogMethods.ListNodes, request, CancellationToken.None);

@@ -75,10 +75,10 @@ public sealed class RequestPathTests
     [Fact]
     public async Task Blocking_query_that_a_follower_forwarded_ends_with_the_current_result_when_the_follower_stops()
     {
-        await using var group = new ServerGroup();
-        var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        var follower = await group.StartAsync(new GroupServerOptions("b", 8402));
-        await group.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);
+        await using var cluster = new ServerCluster();
+        var leader = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        var follower = await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        await cluster.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);
         var write = new KvsRequest
         {
             Op = KvOp.Set,
@@ -100,11 +100,11 @@ public sealed class RequestPathTests
     [Fact]
     public async Task Error_code_decides_whether_a_follower_forwards_a_read_and_a_write_again()
     {
-        await using var group = new ServerGroup();
-        var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        await using var cluster = new ServerCluster();
+        var leader = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
         // A read replica cannot take over the leadership during the test.
-        var follower = await group.StartAsync(new GroupServerOptions("b", 8402) { IsReadReplica = true });
-        await group.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);
+        var follower = await cluster.StartAsync(new ClusterServerOptions("b", 8402) { IsReadReplica = true });
+        await cluster.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);
         var set = new KvsRequest
         {
             Op = KvOp.Set,
@@ -115,9 +115,9 @@ public sealed class RequestPathTests
         {
             // The text alone would allow every call to be sent again.
             var error = new RpcError(code, WellKnownErrors.NoLeader);
-            group.FailOnce(KvMethods.Get, error);
+            cluster.FailOnce(KvMethods.Get, error);
             var read = await follower.Link.CallAsync(KvMethods.Get, new KeyRequest { Key = "a" }, default);
-            group.FailOnce(KvMethods.Apply, error);
+            cluster.FailOnce(KvMethods.Apply, error);
             var write = await follower.Link.CallAsync(KvMethods.Apply, set, default);
 
             Assert.Equal(expected != Resent.Nothing ? null : code, read.Error?.Code);
@@ -128,11 +128,11 @@ public sealed class RequestPathTests
     [Fact]
     public async Task Forwarded_write_whose_connection_broke_is_not_done_twice()
     {
-        await using var group = new ServerGroup();
-        group.FailOnce(KvMethods.Apply, new RpcError(RpcErrorCode.Interrupted, "EOF"));
-        var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        var follower = await group.StartAsync(new GroupServerOptions("b", 8402));
-        await group.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);
+        await using var cluster = new ServerCluster();
+        cluster.FailOnce(KvMethods.Apply, new RpcError(RpcErrorCode.Interrupted, "EOF"));
+        var leader = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        var follower = await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        await cluster.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);
 
         var write = new KvsRequest
         {
@@ -153,16 +153,16 @@ public sealed class RequestPathTests
     [Fact]
     public async Task Read_that_a_hanging_leader_has_taken_is_served_by_its_successor()
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        var second = await group.StartAsync(new GroupServerOptions("b", 8402));
-        var third = await group.StartAsync(new GroupServerOptions("c", 8403));
-        await group.UntilAsync("all vote", () => third.Raft is { Leader: not null, Configuration.VoterCount: 3 });
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        var second = await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        var third = await cluster.StartAsync(new ClusterServerOptions("c", 8403));
+        await cluster.UntilAsync("all vote", () => third.Raft is { Leader: not null, Configuration.VoterCount: 3 });
 
-        var (hung, requested) = first.Raft.IsLeader ? (first, second) : (group.Leader!, first); // There is one: see above.
-        group.HungAddress = hung.Options.Address;
+        var (hung, requested) = first.Raft.IsLeader ? (first, second) : (cluster.Leader!, first); // There is one: see above.
+        cluster.HungAddress = hung.Options.Address;
         var waiting = requested.Link.CallAsync(CatalogMethods.ListNodes, new DCSpecificRequest(), default).AsTask();
-        await group.KillAsync(hung);
+        await cluster.KillAsync(hung);
 
         Assert.True((await waiting.WaitAsync(TimeSpan.FromMinutes(1))).TryGet(out _, out var error), error?.Text);
     }

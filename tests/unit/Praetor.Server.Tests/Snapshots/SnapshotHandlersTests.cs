@@ -97,8 +97,8 @@ public sealed class SnapshotHandlersTests
     [Fact]
     public async Task Save_is_rejected_on_a_server_that_has_applied_nothing()
     {
-        await using var group = new ServerGroup();
-        var server = await group.StartAsync(new GroupServerOptions("a", 8411));
+        await using var cluster = new ServerCluster();
+        var server = await cluster.StartAsync(new ClusterServerOptions("a", 8411));
 
         var result = await server.Snapshots.SaveAsync(new SnapshotRequest { AllowStale = true }, default);
 
@@ -115,25 +115,25 @@ public sealed class SnapshotHandlersTests
     [Fact]
     public async Task Save_is_retried_at_the_new_leader_after_the_old_leader_hangs_but_a_restore_is_not()
     {
-        await using var group = new ServerGroup();
-        await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        await group.StartAsync(new GroupServerOptions("b", 8402));
-        await group.StartAsync(new GroupServerOptions("c", 8403));
-        await group.UntilAsync(
+        await using var cluster = new ServerCluster();
+        await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        await cluster.StartAsync(new ClusterServerOptions("c", 8403));
+        await cluster.UntilAsync(
             "all vote",
             () =>
-                group.Leader is not null
-                && group.Servers.All(static it => it.Raft is { Leader: not null, Configuration.VoterCount: 3 })
+                cluster.Leader is not null
+                && cluster.Servers.All(static it => it.Raft is { Leader: not null, Configuration.VoterCount: 3 })
         );
-        var hung = group.Leader!; // There is one: see above.
-        var followers = group.Servers.Where(it => it != hung).ToList();
-        group.HungAddress = hung.Options.Address;
+        var hung = cluster.Leader!; // There is one: see above.
+        var followers = cluster.Servers.Where(it => it != hung).ToList();
+        cluster.HungAddress = hung.Options.Address;
 
         var saves = followers.ConvertAll(static it => it.Snapshots.SaveAsync(new SnapshotRequest(), default).AsTask());
         var restore = followers[0].Snapshots.RestoreAsync(Restore, new MemoryStream(OfConsul), default).AsTask();
-        await group.UntilAsync("all three are forwarded", () => group.HungRequests >= 3);
-        await group.KillAsync(hung);
-        await group.UntilAsync("all requests end", () => restore.IsCompleted && saves.All(static it => it.IsCompleted));
+        await cluster.UntilAsync("all three are forwarded", () => cluster.HungRequests >= 3);
+        await cluster.KillAsync(hung);
+        await cluster.UntilAsync("all requests end", () => restore.IsCompleted && saves.All(static it => it.IsCompleted));
 
         foreach (var result in await Task.WhenAll(saves))
         {

@@ -14,20 +14,20 @@ public sealed class StateHashTests
     [Fact]
     public async Task Servers_of_a_cluster_have_the_same_hash_at_the_same_index()
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        await group.StartAsync(new GroupServerOptions("b", 8402));
-        await group.StartAsync(new GroupServerOptions("c", 8403));
-        await group.UntilAsync("three servers", () => first.Raft.Configuration.Servers.Count == 3);
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        await cluster.StartAsync(new ClusterServerOptions("c", 8403));
+        await cluster.UntilAsync("three servers", () => first.Raft.Configuration.Servers.Count == 3);
 
-        var before = await CompareAsync(group, first);
+        var before = await CompareAsync(cluster, first);
         var write = new KvsRequest
         {
             Op = KvOp.Set,
             Entry = new DirEntry { Key = "a", Value = [1] },
         };
         Assert.True((await first.Link.CallAsync(KvMethods.Apply, write, default)).TryGet(out _, out _));
-        var after = await CompareAsync(group, first);
+        var after = await CompareAsync(cluster, first);
 
         Assert.True(after.Index > before.Index);
         Assert.NotEqual(before.Servers![0].Hash, after.Servers![0].Hash);
@@ -37,10 +37,10 @@ public sealed class StateHashTests
     /// <summary>
     /// Compares the servers until all respond: one that has just joined may get a snapshot behind the checkpoint.
     /// </summary>
-    private static async Task<StateComparison> CompareAsync(ServerGroup group, GroupServer requested)
+    private static async Task<StateComparison> CompareAsync(ServerCluster cluster, ClusterServer requested)
     {
         StateComparison? comparison = null;
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "all servers tell their hash",
             async () =>
             {

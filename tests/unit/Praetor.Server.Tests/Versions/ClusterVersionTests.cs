@@ -76,12 +76,12 @@ public sealed class ClusterVersionTests
     [Fact]
     public async Task Consul_server_too_old_for_system_metadata_is_not_added_once_a_cluster_version_is_stored()
     {
-        await using var group = new ServerGroup();
-        var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        await using var cluster = new ServerCluster();
+        var leader = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
         Assert.Null((await leader.Link.CallAsync(VersionMethods.Hold, Hold, default)).Error);
-        await group.StartAsync(new GroupServerOptions("old", 8402) { Build = "1.7.3:" });
+        await cluster.StartAsync(new ClusterServerOptions("old", 8402) { Build = "1.7.3:" });
 
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "the leader reports the conflict",
             async () => (await leader.Link.CallAsync(VersionMethods.Get, new(), default)).Value.Conflicts is [_]
         );

@@ -106,11 +106,15 @@ func pipeline(depth int) string {
 	return first
 }
 
-func action(text string) string { return pickOne("{{", "{{ ", "{{- ") + text + pickOne("}}", " }}", " -}}") }
+func action(text string) string {
+	return pickOne("{{", "{{ ", "{{- ") + text + pickOne("}}", " }}", " -}}")
+}
 
 func body(depth int, inRange bool) string {
 	return some(3, func() string {
-		otherwise := func() string { return some(1, func() string { return action("else") + body(depth-1, false) }) + action("end") }
+		otherwise := func() string {
+			return some(1, func() string { return action("else") + body(depth-1, false) }) + action("end")
+		}
 		switch n := random.Intn(12); {
 		case n < 2:
 			return pickOne(" ", "a", " b\n", "{{/* c */}}", "{{- /* c */ -}}")

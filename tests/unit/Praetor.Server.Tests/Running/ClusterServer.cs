@@ -20,8 +20,8 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Running;
 
-/// <summary>How a server of a <see cref="ServerGroup"/> is started.</summary>
-internal sealed record GroupServerOptions(string Name, int Port)
+/// <summary>How a server of a <see cref="ServerCluster"/> is started.</summary>
+internal sealed record ClusterServerOptions(string Name, int Port)
 {
     public ServerId Id { get; init; } = new($"00000000-0000-4000-8000-{Port:D12}");
 
@@ -69,8 +69,8 @@ internal sealed record GroupServerOptions(string Name, int Port)
     }
 }
 
-/// <summary>A server of a <see cref="ServerGroup"/>.</summary>
-internal sealed class GroupServer : IAsyncDisposable
+/// <summary>A server of a <see cref="ServerCluster"/>.</summary>
+internal sealed class ClusterServer : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
 
@@ -83,7 +83,7 @@ internal sealed class GroupServer : IAsyncDisposable
     private readonly GossipPool _lan;
     private readonly PraetorServer _server;
 
-    public GroupServer(GroupServerOptions options, ServerGroup group)
+    public ClusterServer(ClusterServerOptions options, ServerCluster cluster)
     {
         Options = options;
         _stopping = _stop.Token;
@@ -115,18 +115,18 @@ internal sealed class GroupServer : IAsyncDisposable
                 Ids = new RandomIdSource(),
                 Threads = new DedicatedThreads(),
                 Servers = static () => [],
-                Remote = group,
+                Remote = cluster,
                 Web = new SimulatedWeb(),
                 Certificates = new SimulatedIssuer(),
                 RemoteSubscriptions = new UnreachableServers(),
-                RaftDialer = group,
-                SnapshotDialer = group,
-                Loggers = group.Log,
+                RaftDialer = cluster,
+                SnapshotDialer = cluster,
+                Loggers = cluster.Log,
             }
         );
     }
 
-    public GroupServerOptions Options { get; }
+    public ClusterServerOptions Options { get; }
 
     public SilentTransport Network { get; } = new(new IPEndPoint(IPAddress.Loopback, 8301));
 

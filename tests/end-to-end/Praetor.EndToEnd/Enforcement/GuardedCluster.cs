@@ -6,13 +6,13 @@ namespace Praetor.EndToEnd.Enforcement;
 /// A server and a client agent with the default policy deny, and a server of a second datacenter. Its tests run one
 /// after another.
 /// </summary>
-public sealed class GuardedEstate : IAsyncLifetime
+public sealed class GuardedCluster : IAsyncLifetime
 {
     internal const string GossipKey = "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=";
 
     private const string Management = TokenRequests.Management;
 
-    public GuardedEstate()
+    public GuardedCluster()
     {
         Server = Agent($"'acl':{{'tokens':{{'initial_management':'{Management}'}}}}");
         Client = Agent("'node_name':'gamma','server':false,'bootstrap_expect':0");
@@ -130,5 +130,5 @@ public sealed class GuardedEstate : IAsyncLifetime
     }
 }
 
-[CollectionDefinition(nameof(GuardedEstate))]
-public sealed class GuardedEstateDefinition : ICollectionFixture<GuardedEstate>;
+[CollectionDefinition(nameof(GuardedCluster))]
+public sealed class GuardedClusterDefinition : ICollectionFixture<GuardedCluster>;

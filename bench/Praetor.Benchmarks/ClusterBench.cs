@@ -10,7 +10,7 @@ using Praetor.Platform.Storage;
 namespace Praetor.Benchmarks;
 
 /// <summary>Three Raft nodes in this process, each with a directory of its own, that talk over TCP.</summary>
-internal sealed class GroupBench : IAsyncDisposable
+internal sealed class ClusterBench : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly List<RaftNode> _nodes = [];
@@ -19,9 +19,9 @@ internal sealed class GroupBench : IAsyncDisposable
 
     public RaftNode Leader => _nodes.First(node => node.ServesNewest);
 
-    public static async Task<GroupBench> StartAsync(string directory, Func<IStateMachine> machine)
+    public static async Task<ClusterBench> StartAsync(string directory, Func<IStateMachine> machine)
     {
-        var bench = new GroupBench();
+        var bench = new ClusterBench();
         var servers = new List<RaftServer>();
         for (var number = 0; number < 3; number++)
         {

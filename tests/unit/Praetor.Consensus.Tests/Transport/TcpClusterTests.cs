@@ -9,24 +9,24 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>Clusters of whole nodes that talk over TCP on loopback.</summary>
-public sealed class TcpGroupTests
+public sealed class TcpClusterTests
 {
     private static readonly TimeSpan AtMost = TimeSpan.FromSeconds(30);
 
     [Fact]
     public async Task Three_servers_elect_replicate_and_survive_the_kill_of_their_leader()
     {
-        await using var group = await TcpGroup.StartAsync(firstPort: 18300, count: 3);
-        var leader = await group.LeaderAsync();
+        await using var cluster = await TcpCluster.StartAsync(firstPort: 18300, count: 3);
+        var leader = await cluster.LeaderAsync();
         await WriteAsync(leader, 0, 100);
 
         await leader.KillAsync();
         var began = Stopwatch.StartNew();
-        var next = await group.LeaderAsync(except: leader);
+        var next = await cluster.LeaderAsync(except: leader);
         await WriteAsync(next, 100, 200);
         TestContext.Current.SendDiagnosticMessage($"failover and 100 writes: {began.Elapsed}");
 
-        foreach (var member in group.Members.Where(member => member != leader))
+        foreach (var member in cluster.Members.Where(member => member != leader))
         {
             await UntilAsync(
                 () => member.Node.Applied >= next.Node.Applied,
@@ -42,13 +42,13 @@ public sealed class TcpGroupTests
     [Fact]
     public async Task Broken_connections_alone_start_no_election()
     {
-        await using var group = await TcpGroup.StartAsync(firstPort: 18330, count: 3);
-        var leader = await group.LeaderAsync();
+        await using var cluster = await TcpCluster.StartAsync(firstPort: 18330, count: 3);
+        var leader = await cluster.LeaderAsync();
         await WriteAsync(leader, 0, 10);
         var term = leader.Node.View.Term;
         for (var round = 0; round < 5; round++)
         {
-            foreach (var member in group.Members)
+            foreach (var member in cluster.Members)
             {
                 member.BreakConnections();
             }
@@ -56,7 +56,7 @@ public sealed class TcpGroupTests
             await WriteAsync(leader, 10 * round, 10 * (round + 1));
         }
 
-        Assert.All(group.Members, member => Assert.Equal(term, member.Node.View.Term));
+        Assert.All(cluster.Members, member => Assert.Equal(term, member.Node.View.Term));
         Assert.True(leader.Node.ServesNewest);
     }
 
@@ -66,20 +66,20 @@ public sealed class TcpGroupTests
     {
         var disk = new MemoryDisk();
         await using (
-            var group = await TcpGroup.StartAsync(
+            var cluster = await TcpCluster.StartAsync(
                 firstPort: 18310,
                 count: 3,
                 number => number == 1 ? disk : new MemoryDisk()
             )
         )
         {
-            var leader = await group.LeaderAsync();
+            var leader = await cluster.LeaderAsync();
             await WriteAsync(leader, 0, 50);
 
             // The other two are a majority: the one that is left may not have all of it yet.
             await UntilAsync(
-                () => group.Members[0].Node.Applied >= leader.Node.Applied,
-                () => $"{group.Members[0].Node.View}"
+                () => cluster.Members[0].Node.Applied >= leader.Node.Applied,
+                () => $"{cluster.Members[0].Node.View}"
             );
         }
 
@@ -100,8 +100,8 @@ public sealed class TcpGroupTests
     [Fact]
     public async Task Servers_join_leave_and_take_over_the_leadership_one_at_a_time()
     {
-        await using var group = await TcpGroup.StartAsync(firstPort: 18320, count: 3);
-        var leader = await group.LeaderAsync();
+        await using var cluster = await TcpCluster.StartAsync(firstPort: 18320, count: 3);
+        var leader = await cluster.LeaderAsync();
         await WriteAsync(leader, 0, 10);
         await using var fourth = new TcpMember("s4", "127.0.13.1:18324", new MemoryDisk(), NullLoggerFactory.Instance);
         await fourth.StartAsync();
@@ -153,11 +153,11 @@ public sealed class TcpGroupTests
 }
 
 /// <summary>A cluster that was founded together.</summary>
-internal sealed class TcpGroup(IReadOnlyList<TcpMember> members) : IAsyncDisposable
+internal sealed class TcpCluster(IReadOnlyList<TcpMember> members) : IAsyncDisposable
 {
     public IReadOnlyList<TcpMember> Members => members;
 
-    public static async Task<TcpGroup> StartAsync(int firstPort, int count, Func<int, IDisk>? disk = null)
+    public static async Task<TcpCluster> StartAsync(int firstPort, int count, Func<int, IDisk>? disk = null)
     {
         var members = Enumerable
             .Range(0, count)
@@ -185,13 +185,13 @@ internal sealed class TcpGroup(IReadOnlyList<TcpMember> members) : IAsyncDisposa
             Assert.Equal(GroupStatus.Done, await member.Node.BootstrapAsync(configuration, CancellationToken.None));
         }
 
-        return new TcpGroup(members);
+        return new TcpCluster(members);
     }
 
     public async Task<TcpMember> LeaderAsync(TcpMember? except = null)
     {
         TcpMember? leader = null;
-        await TcpGroupTests.UntilAsync(
+        await TcpClusterTests.UntilAsync(
             () => (leader = members.FirstOrDefault(member => member != except && member.Node.ServesNewest)) is not null,
             () => string.Join("; ", members.Select(member => $"{member.Server.Id}: {member.Node.View}"))
         );

@@ -8,7 +8,7 @@ namespace Praetor.Dns.Tests.Answers;
 /// <summary>
 /// Goal: the same bytes as a real Consul, where the same is in the catalog. Method: queries that it received.
 /// </summary>
-public sealed class CapturedAnswerTests
+public sealed class CapturedResponseTests
 {
     public static TheoryData<string, long> Captured =>
         new()

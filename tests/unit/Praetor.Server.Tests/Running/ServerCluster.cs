@@ -16,7 +16,7 @@ namespace Praetor.Server.Tests.Running;
 /// Several whole servers in real time, connected in memory: Raft's connections are streams, calls between servers are
 /// calls in the process. Each has a gossip pool of its own, in which this class plays the other members.
 /// </summary>
-internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServers, ISnapshotDialer
+internal sealed class ServerCluster : IAsyncDisposable, IRaftDialer, IRemoteServers, ISnapshotDialer
 {
     // Members that the test no longer responds for would be suspected and fail after some seconds.
     private static readonly TimeSpan GossipInterval = TimeSpan.FromMilliseconds(200);
@@ -27,7 +27,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     private readonly Lock _gate = new();
     private readonly SortedList<string, IReadOnlyList<string>> _elsewhere = new(StringComparer.Ordinal);
     private readonly SortedList<string, IReadOnlyList<ServerId>> _idsElsewhere = new(StringComparer.Ordinal);
-    private readonly SortedList<string, GroupServer> _servers = new(StringComparer.Ordinal);
+    private readonly SortedList<string, ClusterServer> _servers = new(StringComparer.Ordinal);
     private readonly SortedList<string, (string Address, IReadOnlyDictionary<string, string> Tags)> _members = new(
         StringComparer.Ordinal
     );
@@ -37,7 +37,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     private volatile Failure? _nextFailure;
     private int _hungRequests;
 
-    public ServerGroup() => _gossip = GossipAsync();
+    public ServerCluster() => _gossip = GossipAsync();
 
     /// <summary>Whether the servers of other clusters have access control on.</summary>
     public bool IsGuardedElsewhere { get; init; }
@@ -54,7 +54,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     public LogRecorder Log { get; } = new();
 
     /// <summary>The servers that run.</summary>
-    public IReadOnlyList<GroupServer> Servers
+    public IReadOnlyList<ClusterServer> Servers
     {
         get
         {
@@ -66,15 +66,15 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     }
 
     /// <summary>The server that leads and that a majority has confirmed.</summary>
-    public GroupServer? Leader => Servers.FirstOrDefault(static it => it.Raft.IsReadyLeader);
+    public ClusterServer? Leader => Servers.FirstOrDefault(static it => it.Raft.IsReadyLeader);
 
     /// <summary>Makes the next call of a method between servers return an error after it was carried out.</summary>
     public void FailOnce(RpcMethod method, RpcError error) => _nextFailure = new Failure(method, error);
 
     /// <summary>Starts a server and has all others learn of it.</summary>
-    public async Task<GroupServer> StartAsync(GroupServerOptions options)
+    public async Task<ClusterServer> StartAsync(ClusterServerOptions options)
     {
-        var server = new GroupServer(options, this);
+        var server = new ClusterServer(options, this);
         await server.StartAsync();
         lock (_gate)
         {
@@ -88,13 +88,13 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     /// <summary>
     /// Has all servers learn of one that does not run here, and that reports which servers its cluster has.
     /// </summary>
-    public void AddElsewhere(GroupServerOptions options, params IReadOnlyList<string> peers) =>
+    public void AddElsewhere(ClusterServerOptions options, params IReadOnlyList<string> peers) =>
         AddElsewhere(options, ids: [], peers);
 
     /// <summary>
     /// The same, with the IDs of the cluster's servers. Null means that the server does not reveal them.
     /// </summary>
-    public void AddElsewhere(GroupServerOptions options, IReadOnlyList<ServerId>? ids, IReadOnlyList<string> peers)
+    public void AddElsewhere(ClusterServerOptions options, IReadOnlyList<ServerId>? ids, IReadOnlyList<string> peers)
     {
         lock (_gate)
         {
@@ -109,7 +109,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     }
 
     /// <summary>Has all servers learn of one that gossips and does not respond.</summary>
-    public void AddSilent(GroupServerOptions options)
+    public void AddSilent(ClusterServerOptions options)
     {
         lock (_gate)
         {
@@ -118,7 +118,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     }
 
     /// <summary>Ends a server at once; the others see that it failed.</summary>
-    public async Task KillAsync(GroupServer server)
+    public async Task KillAsync(ClusterServer server)
     {
         lock (_gate)
         {
@@ -131,7 +131,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     }
 
     /// <summary>Ends a server that announced before that it leaves.</summary>
-    public async Task LeaveAsync(GroupServer server)
+    public async Task LeaveAsync(ClusterServer server)
     {
         lock (_gate)
         {
@@ -265,7 +265,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
         _stop.Dispose();
     }
 
-    private GroupServer? Find(string address) => Servers.FirstOrDefault(it => it.Options.Address == address);
+    private ClusterServer? Find(string address) => Servers.FirstOrDefault(it => it.Options.Address == address);
 
     /// <summary>Has the members say again and again that they are alive.</summary>
     private async Task GossipAsync()
