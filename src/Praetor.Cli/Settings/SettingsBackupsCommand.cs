@@ -1,7 +1,7 @@
 using Praetor.Cli.Running;
 using Praetor.Cli.Snapshots;
+using Praetor.Foundation.Backups;
 using Praetor.Foundation.Flags;
-using Praetor.Links.Backups;
 using Praetor.Model.Settings;
 using Praetor.RestClient;
 

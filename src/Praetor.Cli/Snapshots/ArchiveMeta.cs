@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Storage;
-using Praetor.Links.Archives;
 
 namespace Praetor.Cli.Snapshots;
 

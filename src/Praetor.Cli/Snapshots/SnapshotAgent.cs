@@ -3,7 +3,6 @@ using System.Net;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Loops;
-using Praetor.Links.Backups;
 using Praetor.Model.Kv;
 using Praetor.RestClient;
 using Praetor.RestClient.Locks;

@@ -3,7 +3,6 @@ using Praetor.Files;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
-using Praetor.Links.Backups;
 using Praetor.Model.Acl;
 using Praetor.RestClient;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
-using Praetor.Links.Archives;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Praetor.Links.Backups;
+using Praetor.Foundation.Backups;
 using Praetor.Model.Operations;
 using Praetor.State;
 

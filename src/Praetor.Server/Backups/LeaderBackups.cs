@@ -3,7 +3,6 @@ using Praetor.Consensus.Driver;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
-using Praetor.Links.Backups;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Server.Commands;

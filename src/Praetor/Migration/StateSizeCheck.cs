@@ -1,6 +1,6 @@
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
-using Praetor.Links.Archives;
 using Praetor.Migration.Findings;
 using Praetor.RestClient;
 using Praetor.RestClient.Snapshots;

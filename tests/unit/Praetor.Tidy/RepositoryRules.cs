@@ -162,7 +162,7 @@ public sealed partial class RepositoryRules
     private static partial Regex DecidesAboutNames();
 
     // These compare the keywords of files and of other protocols, which have rules of their own.
-    [GeneratedRegex(@"Links/Archives/|Model/ConfigEntries/|Server/Acl/Login/|/PolicyParser\.cs")]
+    [GeneratedRegex(@"Model/ConfigEntries/|Server/Acl/Login/|/PolicyParser\.cs")]
     private static partial Regex ReadsKeywords();
 
     [GeneratedRegex(@"(?:[a-z]|Options\.)IgnoreCase|\.To(Lower|Upper)")]

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Praetor.EndToEnd.Processes;
-using Praetor.Links.Archives;
+using Praetor.Foundation.Archives;
 
 namespace Praetor.EndToEnd.Faults;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Praetor.Links.Archives;
+using Praetor.Foundation.Archives;
 using Praetor.Model.Snapshots;
 
 namespace Praetor.Simulation.Servers;

@@ -6,8 +6,8 @@ using System.Security.Cryptography;
 using System.Text;
 using Praetor.Consensus.Snapshots;
 using Praetor.Consensus.Tests.Captures;
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Storage;
-using Praetor.Links.Archives;
 using Praetor.TestKit.Fuzzing;
 using Xunit;
 

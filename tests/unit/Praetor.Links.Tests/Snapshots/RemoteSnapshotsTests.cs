@@ -1,5 +1,5 @@
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;
-using Praetor.Links.Archives;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;

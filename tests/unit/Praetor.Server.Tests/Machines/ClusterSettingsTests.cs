@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Threading.Channels;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Wire;
-using Praetor.Links.Backups;
 using Praetor.Model.Acl;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Journal;

@@ -1,5 +1,5 @@
 using System.Text;
-using Praetor.Links.Archives;
+using Praetor.Foundation.Archives;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;

@@ -1,5 +1,5 @@
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Storage;
-using Praetor.Links.Archives;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;

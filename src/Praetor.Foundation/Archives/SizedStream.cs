@@ -1,4 +1,4 @@
-namespace Praetor.Links.Archives;
+namespace Praetor.Foundation.Archives;
 
 /// <summary>
 /// Reports a known length for a stream that has no length, because a tar header precedes the content and contains the

@@ -1,9 +1,9 @@
 using System.IO.Pipelines;
-using Praetor.Links.Backups;
+using Praetor.Foundation.Backups;
 using Praetor.TestKit.Clocks;
 using Xunit;
 
-namespace Praetor.Links.Tests.Backups;
+namespace Praetor.Foundation.Tests.Backups;
 
 public sealed class StallLimitedStreamTests
 {

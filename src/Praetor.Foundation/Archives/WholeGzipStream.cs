@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Praetor.Links.Archives;
+namespace Praetor.Foundation.Archives;
 
 /// <summary>
 /// Decompresses a gzip file, and fails if the file is truncated. .NET's own stream treats a truncated file as complete,

@@ -5,7 +5,7 @@ using System.Security.Cryptography;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 
-namespace Praetor.Links.Archives;
+namespace Praetor.Foundation.Archives;
 
 /// <summary>
 /// Reads and writes Consul's snapshot file, which is a gzip-compressed tar archive of exactly three files: meta.json,

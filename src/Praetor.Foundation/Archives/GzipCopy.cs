@@ -1,4 +1,4 @@
-namespace Praetor.Links.Archives;
+namespace Praetor.Foundation.Archives;
 
 /// <summary>
 /// Copies a gzip file unchanged from a connection that does not announce the file's length. Only the content shows

@@ -1,4 +1,4 @@
-namespace Praetor.Links.Archives;
+namespace Praetor.Foundation.Archives;
 
 /// <summary>
 /// Returns the bytes that were already read from a stream, and then the rest of that stream. It leaves the stream open.

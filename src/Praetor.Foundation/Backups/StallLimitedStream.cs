@@ -1,7 +1,7 @@
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Loops;
-using Praetor.Links.Archives;
 
-namespace Praetor.Links.Backups;
+namespace Praetor.Foundation.Backups;
 
 /// <summary>Reads a stored file, and throws an <see cref="IOException"/> if the store stops sending data.</summary>
 /// <param name="content">The file's content. The caller remains responsible for disposing it.</param>

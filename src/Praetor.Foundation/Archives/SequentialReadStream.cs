@@ -1,4 +1,4 @@
-namespace Praetor.Links.Archives;
+namespace Praetor.Foundation.Archives;
 
 /// <summary>The base class of streams that can only be read, once and from start to end.</summary>
 internal abstract class SequentialReadStream : Stream

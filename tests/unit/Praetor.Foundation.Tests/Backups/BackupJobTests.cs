@@ -1,13 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Backups;
-using Praetor.Links.Archives;
-using Praetor.Links.Backups;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
-namespace Praetor.Links.Tests.Backups;
+namespace Praetor.Foundation.Tests.Backups;
 
 /// <summary>
 /// Goal: no good backup is removed for a bad one, and none is missed or taken twice. Method: a store in memory, in

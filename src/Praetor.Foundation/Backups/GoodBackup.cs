@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Praetor.Links.Backups;
+namespace Praetor.Foundation.Backups;
 
 /// <summary>
 /// Describes a backup that was read back and verified. The KV entry <see cref="Key"/> holds the latest one as JSON. The

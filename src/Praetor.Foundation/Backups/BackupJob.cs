@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
-using Praetor.Foundation.Backups;
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
-using Praetor.Links.Archives;
 
-namespace Praetor.Links.Backups;
+namespace Praetor.Foundation.Backups;
 
 /// <summary>Takes backups on a schedule. Both the leader and <c>snapshot agent</c> use this job.</summary>
 /// <remarks>
