@@ -7,7 +7,7 @@ using Praetor.Agent.Telemetry;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent;
 

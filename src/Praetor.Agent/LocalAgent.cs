@@ -19,10 +19,10 @@ using Praetor.Agent.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Signing;
-using Praetor.Links;
 using Praetor.Model;
 using Praetor.Model.Catalog;
 using Praetor.Model.Coordinates;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent;
 

@@ -14,9 +14,6 @@ using Praetor.Foundation.Signing;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
-using Praetor.Links.Readers;
-using Praetor.Links.Snapshots;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.ExternalChecks;
@@ -28,6 +25,9 @@ using Praetor.Server.Coordinates;
 using Praetor.Server.Federation;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Readers;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Server;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Acl.Tokens;
 

@@ -3,9 +3,9 @@ using Praetor.Agent.Local;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.AntiEntropy;
 

@@ -1,8 +1,8 @@
 using Praetor.Acl.Tokens;
-using Praetor.Links;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Agent.Audit;
 

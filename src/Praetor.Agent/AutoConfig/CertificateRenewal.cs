@@ -5,10 +5,10 @@ using Praetor.Agent.Leaves;
 using Praetor.Agent.Tokens;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.AutoConfig;
 

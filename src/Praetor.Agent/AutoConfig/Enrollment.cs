@@ -5,8 +5,8 @@ using Praetor.Agent.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
 using Praetor.Model.Protos;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.AutoConfig;
 

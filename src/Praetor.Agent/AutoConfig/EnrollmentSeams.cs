@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.AutoConfig;
 

@@ -1,12 +1,12 @@
 using Praetor.Configuration;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Signing;
-using Praetor.Links;
 using Praetor.Mesh.CA;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.AutoConfig;
 

@@ -8,12 +8,12 @@ using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Model.Mesh;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Caching;
 

@@ -3,9 +3,9 @@ using Praetor.Configuration;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Caching;
 

@@ -1,8 +1,8 @@
 using Praetor.Configuration;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Caching;
 

@@ -2,9 +2,9 @@ using Microsoft.Extensions.Logging;
 using Praetor.Agent.Loops;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Checks;
 

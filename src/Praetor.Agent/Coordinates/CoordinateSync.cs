@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
-using Praetor.Links;
 using Praetor.Model.Coordinates;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Coordinates;
 

@@ -2,13 +2,13 @@ using System.Net;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Versions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Diagnosis;
 

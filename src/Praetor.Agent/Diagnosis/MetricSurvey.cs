@@ -1,9 +1,9 @@
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Model.Summaries;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Diagnosis;
 

@@ -1,8 +1,8 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Agent.Local;
-using Praetor.Links;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Diagnosis;
 

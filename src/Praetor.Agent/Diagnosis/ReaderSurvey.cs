@@ -1,11 +1,11 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
-using Praetor.Links.Readers;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Readers;
 
 namespace Praetor.Agent.Diagnosis;
 

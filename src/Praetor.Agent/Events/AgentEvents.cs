@@ -4,10 +4,10 @@ using Praetor.Agent.Local;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
 using Praetor.Model.Events;
 using Praetor.Model.RemoteExecution;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Events;
 

@@ -6,9 +6,9 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Leaves;
 

@@ -2,10 +2,10 @@ using System.Security.Cryptography;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Leaves;
 

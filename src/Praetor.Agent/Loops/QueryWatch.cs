@@ -1,6 +1,6 @@
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Loops;
 

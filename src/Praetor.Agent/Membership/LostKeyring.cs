@@ -2,8 +2,8 @@ using Microsoft.Extensions.Logging;
 using Praetor.Agent.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
 using Praetor.Model.Machines;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Membership;
 

@@ -4,11 +4,11 @@ using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Proxies;
 

@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Text;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Json;
 using Praetor.Model.Kv;
 using Praetor.Model.RemoteExecution;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.RemoteExecution;
 

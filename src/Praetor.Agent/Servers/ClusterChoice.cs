@@ -6,10 +6,10 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Servers;
 

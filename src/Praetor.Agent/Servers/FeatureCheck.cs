@@ -1,9 +1,9 @@
 using Praetor.Gossip.Serf;
-using Praetor.Links;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Versions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Servers;
 

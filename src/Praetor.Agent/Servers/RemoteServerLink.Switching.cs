@@ -1,6 +1,6 @@
-using Praetor.Links.Probing;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls.Probing;
 
 namespace Praetor.Agent.Servers;
 

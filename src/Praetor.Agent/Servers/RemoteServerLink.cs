@@ -5,10 +5,10 @@ using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
-using Praetor.Links.Probing;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Probing;
 
 namespace Praetor.Agent.Servers;
 

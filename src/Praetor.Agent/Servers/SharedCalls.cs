@@ -2,9 +2,9 @@ using System.Buffers;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Servers;
 

@@ -1,5 +1,5 @@
-using Praetor.Links;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Servers;
 

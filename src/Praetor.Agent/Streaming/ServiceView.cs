@@ -2,11 +2,11 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Streaming;
 

@@ -2,10 +2,10 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent.Servers;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Streaming;
 

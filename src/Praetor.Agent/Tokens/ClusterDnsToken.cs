@@ -2,9 +2,9 @@ using System.Text;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Tokens;
 

@@ -3,10 +3,10 @@ using Praetor.Dns.Messages;
 using Praetor.Dns.Questions;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Dns.Answers;
 

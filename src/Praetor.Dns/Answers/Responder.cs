@@ -3,7 +3,7 @@ using Praetor.Dns.Messages;
 using Praetor.Dns.Questions;
 using Praetor.Dns.Recursion;
 using Praetor.Foundation.Text;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Dns.Answers;
 

@@ -1,6 +1,6 @@
 using Praetor.Dns.Questions;
 using Praetor.Dns.Recursion;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Dns.Answers;
 

@@ -5,7 +5,7 @@ using Praetor.Dns.Answers;
 using Praetor.Dns.Messages;
 using Praetor.Dns.Recursion;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Dns.Listeners;
 

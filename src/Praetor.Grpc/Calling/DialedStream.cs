@@ -4,9 +4,9 @@ using Praetor.Foundation.Limits;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Calling;
 

@@ -3,11 +3,11 @@ using System.Runtime.CompilerServices;
 using Google.Protobuf;
 using Grpc.Core;
 using Praetor.Grpc.Messages;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Rpc.Pool;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Calling;
 

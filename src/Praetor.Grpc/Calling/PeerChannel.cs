@@ -8,7 +8,7 @@ using Praetor.Certificates.Trust;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
-using Praetor.Links;
+using Praetor.ServerCalls;
 using Praetor.Sockets;
 
 namespace Praetor.Grpc.Calling;

@@ -1,6 +1,6 @@
 using Grpc.Core;
-using Praetor.Links;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Calling;
 

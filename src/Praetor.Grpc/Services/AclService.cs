@@ -2,9 +2,9 @@ using Grpc.Core;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

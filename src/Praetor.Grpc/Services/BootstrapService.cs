@@ -3,9 +3,9 @@ using Grpc.Core;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Proxies;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

@@ -3,8 +3,8 @@ using Grpc.Core;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
 using Praetor.Model.Mesh;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

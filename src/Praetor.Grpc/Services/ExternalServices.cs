@@ -1,5 +1,5 @@
 using Praetor.Grpc.Serving;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

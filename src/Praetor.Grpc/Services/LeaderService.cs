@@ -1,8 +1,8 @@
 using Grpc.Core;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
 using Praetor.Model.Operations;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

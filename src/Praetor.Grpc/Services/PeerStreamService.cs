@@ -4,11 +4,11 @@ using Praetor.Foundation.Limits;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
 using Praetor.Model.Peerings;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

@@ -2,10 +2,10 @@ using Grpc.Core;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
 using Praetor.Model.Peerings;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Services;
 

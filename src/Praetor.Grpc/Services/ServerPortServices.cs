@@ -1,6 +1,6 @@
 using Praetor.Grpc.Serving;
-using Praetor.Links;
-using Praetor.Links.Readers;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Readers;
 
 namespace Praetor.Grpc.Services;
 

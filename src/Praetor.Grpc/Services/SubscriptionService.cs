@@ -4,10 +4,10 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Serving;
-using Praetor.Links;
-using Praetor.Links.Readers;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Readers;
 
 namespace Praetor.Grpc.Services;
 

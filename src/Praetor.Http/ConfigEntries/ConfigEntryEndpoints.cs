@@ -8,11 +8,11 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
-using Praetor.Links;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Http.ConfigEntries;
 

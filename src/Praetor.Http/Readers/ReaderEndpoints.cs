@@ -4,8 +4,8 @@ using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
-using Praetor.Links.Readers;
 using Praetor.Model.Diagnosis;
+using Praetor.ServerCalls.Readers;
 
 namespace Praetor.Http.Readers;
 

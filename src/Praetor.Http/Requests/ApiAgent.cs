@@ -6,12 +6,12 @@ using Praetor.Agent;
 using Praetor.Foundation.Diagnostics;
 using Praetor.Foundation.Logging;
 using Praetor.Http.Exchanges;
-using Praetor.Links;
-using Praetor.Links.Readers;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Readers;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Http.Requests;
 

@@ -2,8 +2,8 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Readers;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
-using Praetor.Links.Readers;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls.Readers;
 
 namespace Praetor.Http.Subscriptions;
 

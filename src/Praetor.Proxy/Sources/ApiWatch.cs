@@ -1,8 +1,8 @@
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Proxy.Reporting;
 using Praetor.RestClient;
+using Praetor.ServerCalls;
 
 namespace Praetor.Proxy.Sources;
 

@@ -3,10 +3,10 @@ using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Renderer.Running;
 using Praetor.RestClient;
+using Praetor.ServerCalls;
 
 namespace Praetor.Renderer.Queries;
 

@@ -4,8 +4,8 @@ using Praetor.Foundation.Diagnostics;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Rpc.Calls;
 

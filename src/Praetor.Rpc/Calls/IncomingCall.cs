@@ -1,7 +1,7 @@
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Rpc.Calls;
 

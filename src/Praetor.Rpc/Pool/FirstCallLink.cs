@@ -1,10 +1,10 @@
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Port;
+using Praetor.ServerCalls;
 
 namespace Praetor.Rpc.Pool;
 

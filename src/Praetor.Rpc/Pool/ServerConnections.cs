@@ -3,11 +3,11 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Diagnostics;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Port;
+using Praetor.ServerCalls;
 
 namespace Praetor.Rpc.Pool;
 

@@ -1,8 +1,8 @@
 using System.Net.Security;
 using System.Net.Sockets;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Membership;
 using Praetor.Rpc.Port;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Rpc.Pool;
 

@@ -1,7 +1,7 @@
 using System.Net;
-using Praetor.Links;
 using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Rpc.Port;
 

@@ -3,8 +3,8 @@ using System.Net;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
-using Praetor.Links;
 using Praetor.Rpc.Calls;
+using Praetor.ServerCalls;
 
 namespace Praetor.Rpc.Port;
 

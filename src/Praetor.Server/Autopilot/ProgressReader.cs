@@ -1,12 +1,12 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Autopilot;
 

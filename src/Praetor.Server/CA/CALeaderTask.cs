@@ -1,11 +1,11 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.Leadership;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.CA;
 

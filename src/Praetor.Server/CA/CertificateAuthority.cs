@@ -1,12 +1,12 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Server.CA.Vault;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 using Praetor.State;
 
 namespace Praetor.Server.CA;

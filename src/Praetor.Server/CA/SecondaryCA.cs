@@ -1,10 +1,10 @@
 using Praetor.Acl.Tokens;
-using Praetor.Links;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.ServerCalls;
 using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;

@@ -1,13 +1,13 @@
 using System.Runtime.CompilerServices;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
-using Praetor.Links;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 using Praetor.State;
 using Praetor.State.Watches;
 

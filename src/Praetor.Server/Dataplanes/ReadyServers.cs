@@ -2,10 +2,10 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Server.Probing;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Dataplanes;
 

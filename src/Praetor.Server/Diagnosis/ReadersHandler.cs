@@ -1,9 +1,9 @@
 using Praetor.Acl.Authorizer;
-using Praetor.Links.Readers;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls.Readers;
 
 namespace Praetor.Server.Diagnosis;
 

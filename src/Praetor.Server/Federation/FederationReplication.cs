@@ -1,11 +1,11 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.ServerCalls;
 using Praetor.State;
 
 namespace Praetor.Server.Federation;

@@ -3,13 +3,13 @@ using Praetor.Acl.Tokens;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.ServerCalls;
 using Praetor.State;
 using Praetor.State.Watches;
 

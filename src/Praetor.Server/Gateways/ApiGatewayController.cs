@@ -2,13 +2,13 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Mesh.Gateways;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.ServerCalls;
 using Praetor.State;
 using Praetor.State.Watches;
 

@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Driver;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Group;
 

@@ -3,9 +3,9 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Gossip.Pool;
-using Praetor.Links;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Group;
 

@@ -1,9 +1,9 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Group;
 

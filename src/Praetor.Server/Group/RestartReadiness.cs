@@ -1,8 +1,8 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
-using Praetor.Links;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Group;
 

@@ -2,8 +2,8 @@ using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Leadership;
 

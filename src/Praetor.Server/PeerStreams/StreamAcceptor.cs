@@ -2,12 +2,12 @@ using System.Runtime.InteropServices;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Operations;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Subscriptions;
 using Praetor.Server.Leadership;
+using Praetor.ServerCalls;
 using Praetor.State.Watches;
 
 namespace Praetor.Server.PeerStreams;

@@ -1,11 +1,11 @@
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Subscriptions;
 using Praetor.Server.Leadership;
 using Praetor.Server.Peerings;
+using Praetor.ServerCalls;
 using Praetor.State.Watches;
 
 namespace Praetor.Server.PeerStreams;

@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Threading.Channels;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 using Praetor.State.Watches;
 
 namespace Praetor.Server.PeerStreams;

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
 using Praetor.Model.Protos;
@@ -10,6 +9,7 @@ using Praetor.Model.Transactions;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.PeerStreams;
+using Praetor.ServerCalls;
 using Praetor.State;
 using Praetor.State.Watches;
 

@@ -1,8 +1,8 @@
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Peerings;
 

@@ -3,12 +3,12 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
-using Praetor.Links.Probing;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Probing;
 
 namespace Praetor.Server.Probing;
 
@@ -48,7 +48,7 @@ internal sealed partial class SelfProbe
         (_remote, _datacenter, _time) = (core.Seams.Remote, core.Settings.Datacenter, core.Time);
         _logger = core.Logger<SelfProbe>();
         _began = _time.GetTimestamp();
-        Servers = new(ListServers, FindFaultAsync, new Jitter(core.NewRandom()), _time, core.Logger<ServerProbes>());
+        Servers = new(ListServers, FindFaultAsync, new Jitter(core.NewRandom()), _time, core.Logger<SelfProbe>());
     }
 
     /// <summary>The results for the servers of this and of other datacenters.</summary>

@@ -3,11 +3,11 @@ using Microsoft.Extensions.Logging;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Queries;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Requests;
 

@@ -1,6 +1,6 @@
 using Praetor.Consensus.Driver;
-using Praetor.Links;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Requests;
 

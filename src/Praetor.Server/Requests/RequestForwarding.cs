@@ -1,8 +1,5 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
-using Praetor.Links;
-using Praetor.Links.Probing;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
@@ -10,6 +7,9 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
 using Praetor.Server.Probing;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Probing;
+using Praetor.ServerCalls.Snapshots;
 using Praetor.State;
 
 namespace Praetor.Server.Requests;

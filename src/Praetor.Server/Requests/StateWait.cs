@@ -1,6 +1,6 @@
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Requests;
 

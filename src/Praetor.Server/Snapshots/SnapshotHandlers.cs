@@ -7,7 +7,6 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
 using Praetor.Server.Backups;
@@ -15,6 +14,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.Journal;
 using Praetor.Server.Requests;
 using Praetor.Server.Versions;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Server.Snapshots;
 

@@ -1,7 +1,7 @@
-using Praetor.Links.Snapshots;
 using Praetor.Server.Gossip;
 using Praetor.Server.Journal;
 using Praetor.Server.Versions;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Server.Snapshots;
 

@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
-using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;

@@ -1,11 +1,11 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Driver;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 using Praetor.State;
 
 namespace Praetor.Server.Verification;

@@ -2,10 +2,10 @@ using Praetor.Acl.Authorizer;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Model.Versions;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Versions;
 

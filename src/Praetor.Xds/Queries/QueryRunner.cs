@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Queries;

@@ -10,12 +10,12 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
-using Praetor.Links.Readers;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Pool;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Readers;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Composition;
 

@@ -6,8 +6,8 @@ using Praetor.Dns;
 using Praetor.Dns.Listeners;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Platform.Loops;
+using Praetor.ServerCalls;
 using Praetor.Sockets;
 
 namespace Praetor.Composition;

@@ -4,10 +4,10 @@ using Praetor.Configuration;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
-using Praetor.Links.Readers;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Membership;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Readers;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Composition;
 

@@ -6,12 +6,12 @@ using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Platform.Files;
 using Praetor.Platform.Network;
 using Praetor.Platform.Tls;
 using Praetor.Rpc.Pool;
+using Praetor.ServerCalls;
 
 namespace Praetor.Composition;
 

@@ -7,8 +7,8 @@ using Praetor.Dns.Listeners;
 using Praetor.Foundation.Loops;
 using Praetor.Http.Requests;
 using Praetor.Http.Serving;
-using Praetor.Links;
 using Praetor.Platform.Tls;
+using Praetor.ServerCalls;
 using Praetor.Sockets;
 
 namespace Praetor.Composition;

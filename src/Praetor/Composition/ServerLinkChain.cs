@@ -6,11 +6,11 @@ using Praetor.Agent.Servers;
 using Praetor.Agent.Streaming;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
-using Praetor.Links.Probing;
-using Praetor.Links.Readers;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Probing;
+using Praetor.ServerCalls.Readers;
 
 namespace Praetor.Composition;
 

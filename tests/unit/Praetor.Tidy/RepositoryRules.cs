@@ -157,7 +157,7 @@ public sealed partial class RepositoryRules
     private static partial Regex ProjectReference();
 
     [GeneratedRegex(
-        @"^src/Praetor\.(Acl|Agent|Links|Mesh|Model|Server|State|Http(?!/(Exchanges|Routing|Serving|WebUi)/))/"
+        @"^src/Praetor\.(Acl|Agent|ServerCalls|Mesh|Model|Server|State|Http(?!/(Exchanges|Routing|Serving|WebUi)/))/"
     )]
     private static partial Regex DecidesAboutNames();
 

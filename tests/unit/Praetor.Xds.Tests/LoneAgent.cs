@@ -3,7 +3,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Telemetry;
-using Praetor.Links;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Configuration;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Ids;

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Acl.Replication;
 

@@ -1,7 +1,6 @@
 using Praetor.Acl.Rules;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -10,6 +9,7 @@ using Praetor.Server.Acl.Objects;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.Versions;
+using Praetor.ServerCalls;
 using Praetor.State;
 
 namespace Praetor.Server.Acl.Replication;

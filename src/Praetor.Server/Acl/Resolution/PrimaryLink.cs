@@ -1,6 +1,6 @@
-using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
+using Praetor.ServerCalls;
 
 namespace Praetor.Server.Acl.Resolution;
 

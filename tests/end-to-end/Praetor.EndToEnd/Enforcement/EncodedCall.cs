@@ -1,7 +1,7 @@
 using System.Buffers;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.EndToEnd.Enforcement;
 

@@ -6,11 +6,11 @@ using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Foundation.Wire;
 using Praetor.Grpc.Calling;
-using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
+using Praetor.ServerCalls;
 
 namespace Praetor.EndToEnd.Enforcement;
 

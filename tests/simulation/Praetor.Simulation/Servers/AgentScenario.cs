@@ -1,9 +1,9 @@
 using Praetor.Agent.Streaming;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Consensus;
 using Praetor.TestKit.Histories;
 

@@ -1,8 +1,8 @@
 using System.Net;
-using Praetor.Links;
 using Praetor.Model;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Consensus;
 
 namespace Praetor.Simulation.Servers;

@@ -6,12 +6,12 @@ using Praetor.Agent.Streaming;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
-using Praetor.Links;
-using Praetor.Links.Probing;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Probing;
 using Praetor.TestKit.Pools;
 
 namespace Praetor.Simulation.Servers;

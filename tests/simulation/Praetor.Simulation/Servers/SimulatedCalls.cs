@@ -1,9 +1,9 @@
 using System.Net;
-using Praetor.Links;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Simulation.Servers;
 

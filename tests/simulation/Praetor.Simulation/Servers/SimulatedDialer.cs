@@ -1,10 +1,10 @@
 using System.Net;
 using Praetor.Consensus.Transport;
 using Praetor.Foundation.Network;
-using Praetor.Links;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Membership;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Snapshots;
 using Praetor.TestKit.Network;
 
 namespace Praetor.Simulation.Servers;

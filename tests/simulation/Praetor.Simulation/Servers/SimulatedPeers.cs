@@ -1,9 +1,9 @@
 using System.Net;
-using Praetor.Links;
 using Praetor.Model.Peerings;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Peers;
 
 namespace Praetor.Simulation.Servers;

@@ -1,7 +1,7 @@
 using System.Threading.Channels;
-using Praetor.Links;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 
 namespace Praetor.TestKit.Peers;
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Tokens;
-using Praetor.Links;
+using Praetor.ServerCalls;
 
 namespace Praetor.TestKit.Tokens;
 

@@ -1,6 +1,6 @@
-using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Acl.Tests.Tokens;
 

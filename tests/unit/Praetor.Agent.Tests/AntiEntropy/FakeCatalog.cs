@@ -1,7 +1,7 @@
 using Praetor.Foundation.Filters;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Tests.AntiEntropy;
 

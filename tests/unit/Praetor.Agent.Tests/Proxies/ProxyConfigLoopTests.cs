@@ -4,11 +4,11 @@ using Praetor.Agent.Local;
 using Praetor.Agent.Proxies;
 using Praetor.Agent.Tests.AntiEntropy;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Simulation;
 using Xunit;
 

@@ -3,10 +3,10 @@ using System.Text;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.RemoteExecution;
-using Praetor.Links;
 using Praetor.Model.Events;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Logging;
 using Xunit;
 

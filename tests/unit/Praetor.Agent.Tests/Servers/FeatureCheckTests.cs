@@ -1,11 +1,11 @@
 using Praetor.Agent.Servers;
 using Praetor.Agent.Tests.Membership;
 using Praetor.Gossip.Serf;
-using Praetor.Links;
 using Praetor.Model;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Servers;

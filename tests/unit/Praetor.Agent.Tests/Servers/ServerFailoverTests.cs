@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Servers;
-using Praetor.Links;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Pools;
 using Xunit;

@@ -1,10 +1,10 @@
 using Praetor.Agent.Servers;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Simulation;
 using Xunit;
 

@@ -1,8 +1,8 @@
 using Praetor.Agent.Servers;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Servers;

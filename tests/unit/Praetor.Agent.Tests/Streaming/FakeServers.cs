@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Tests.Streaming;
 

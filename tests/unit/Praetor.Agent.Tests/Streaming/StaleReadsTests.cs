@@ -3,11 +3,11 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Servers;
 using Praetor.Agent.Streaming;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Simulation;
 using Xunit;
 

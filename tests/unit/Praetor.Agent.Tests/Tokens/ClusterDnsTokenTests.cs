@@ -2,9 +2,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Tokens;
 using Praetor.Agent.Tokens;
 using Praetor.Foundation.Storage;
-using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
+using Praetor.ServerCalls;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Tokens;

@@ -1,10 +1,10 @@
 using System.Net;
 using Praetor.Dns.Messages;
 using Praetor.Dns.Tests.Fakes;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Xunit;
 
 namespace Praetor.Dns.Tests.Answers;

@@ -1,7 +1,7 @@
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Dns.Tests.Fakes;
 

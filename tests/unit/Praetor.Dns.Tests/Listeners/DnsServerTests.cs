@@ -6,9 +6,9 @@ using Praetor.Dns.Listeners;
 using Praetor.Dns.Messages;
 using Praetor.Dns.Tests.Fakes;
 using Praetor.Foundation.Loops;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Clocks;
 using Xunit;
 

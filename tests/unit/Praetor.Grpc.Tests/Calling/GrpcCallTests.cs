@@ -9,7 +9,6 @@ using Praetor.Grpc.Calling;
 using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
 using Praetor.Grpc.Tests.Serving;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
@@ -18,6 +17,7 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Metrics;
 using Xunit;
 

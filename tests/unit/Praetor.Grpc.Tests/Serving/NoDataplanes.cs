@@ -1,6 +1,6 @@
-using Praetor.Links;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 
 namespace Praetor.Grpc.Tests.Serving;
 

@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
 using Grpc.Core;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 using Xunit;
 using static Praetor.Grpc.Protos.StateChangeSubscription;
 

@@ -1,7 +1,7 @@
 using System.Net;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
+using Praetor.ServerCalls.Snapshots;
 using Xunit;
 
 namespace Praetor.Http.Tests.Snapshots;

@@ -2,13 +2,13 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Foundation.Text;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
+using Praetor.ServerCalls;
 using Xunit;
 
 namespace Praetor.Rpc.Tests.Pool;

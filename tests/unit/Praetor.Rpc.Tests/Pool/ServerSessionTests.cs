@@ -1,12 +1,12 @@
 using System.Net;
 using Praetor.Foundation.Limits;
-using Praetor.Links;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Tests.Yamux;
 using Praetor.Rpc.Yamux;
+using Praetor.ServerCalls;
 using Xunit;
 
 namespace Praetor.Rpc.Tests.Pool;

@@ -1,11 +1,11 @@
 using System.Net;
 using Praetor.Gossip.Encryption;
 using Praetor.Gossip.Pool;
-using Praetor.Links;
 using Praetor.Model.Keyrings;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Gossip;
 using Xunit;
 

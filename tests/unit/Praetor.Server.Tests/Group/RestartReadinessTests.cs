@@ -1,9 +1,9 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
-using Praetor.Links;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Group;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Clocks;
 using Xunit;
 

@@ -1,13 +1,13 @@
 using Google.Protobuf;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Peerings;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Server.Tests.Running;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Metrics;
 using Praetor.TestKit.Peers;

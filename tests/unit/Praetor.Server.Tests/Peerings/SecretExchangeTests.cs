@@ -1,8 +1,8 @@
-using Praetor.Links;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Server.Peerings;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Simulation;
 using Xunit;
 

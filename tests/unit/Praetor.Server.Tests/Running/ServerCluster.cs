@@ -1,10 +1,10 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Transport;
-using Praetor.Links;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Snapshots;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Network;

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
-using Praetor.Links;
-using Praetor.Links.Snapshots;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
+using Praetor.ServerCalls.Snapshots;
 
 namespace Praetor.Server.Tests.Running;
 

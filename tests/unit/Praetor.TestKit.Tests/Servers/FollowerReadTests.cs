@@ -1,11 +1,11 @@
 using System.Text;
-using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.ServerCalls;
 using Praetor.Simulation.Servers;
 using Xunit;
 

@@ -1,11 +1,11 @@
 using Grpc.Core;
 using Microsoft.Extensions.Logging.Abstractions;
-using Praetor.Links;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Simulation;
 using Praetor.Xds.Delta;

@@ -1,0 +1,97 @@
+using Praetor.Model.Membership;
+using Praetor.Model.Operations;
+
+namespace Praetor.ServerCalls.Probing;
+
+/// <summary>Decides from the probes of one datacenter's servers which of these servers to avoid. Pure.</summary>
+/// <remarks>
+/// <list type="number">
+/// <item>
+/// A failed probe counts only if at least half of the servers have passed in the same round. An election or an
+/// overloaded leader therefore counts against no server.
+/// </item>
+/// <item>A server with two such failures in five rounds is avoided, unless half of the servers already are.</item>
+/// <item>A server that has passed all probes for a minute is used again.</item>
+/// </list>
+/// </remarks>
+internal sealed class ProbeResults
+{
+    // One failure can be a lost packet or a pause of the garbage collector.
+    private const int FailuresMin = 2;
+    private const uint LastFiveRounds = 0b11111;
+
+    // A server that loses packets passes about half of its probes, and must not be readmitted for a lucky one.
+    private static readonly TimeSpan Probation = TimeSpan.FromMinutes(1);
+
+    private readonly Dictionary<ServerAddress, History> _servers = [];
+    private bool _hasPassingServer;
+
+    /// <summary>Whether every server has passed its last probe, and none is avoided.</summary>
+    public bool IsSettled => _servers.Values.All(static it => it is { Fault: null, IsAvoided: false });
+
+    /// <summary>Records a round. A round with a failure must have a result for every live server.</summary>
+    /// <param name="alive">The servers that gossip reports as alive. The results of all others are forgotten.</param>
+    /// <param name="round">The probed servers, each with its fault or null.</param>
+    /// <returns>Whether a server that is not avoided has begun to fail, so that the next rounds should follow soon.</returns>
+    public bool Record(
+        IReadOnlyCollection<ServerAddress> alive,
+        IReadOnlyList<(ServerAddress Server, string? Fault)> round,
+        TimeSpan now
+    )
+    {
+        foreach (var gone in _servers.Keys.Except(alive).ToList())
+        {
+            _servers.Remove(gone);
+        }
+
+        var othersWork = round.Count(static it => it.Fault is not null) <= alive.Count / 2;
+        var hasNewFailure = false;
+        foreach (var (server, fault) in round)
+        {
+            var before = _servers.GetValueOrDefault(server);
+            var after = Advance(before, fault, othersWork, now);
+            var hasRoom = _servers.Values.Count(static it => it.IsAvoided) < alive.Count / 2;
+            _servers[server] = after.FailsRepeatedly && hasRoom ? after with { IsAvoided = true } : after;
+            hasNewFailure |= fault is not null && !before.IsAvoided && (before.Fault is null || after.Failures == 1);
+        }
+
+        _hasPassingServer = _servers.Values.Any(static it => it is { Fault: null, IsAvoided: false });
+        return hasNewFailure;
+    }
+
+    /// <summary>Returns the fault of the server's last probe, or null if the server has passed or was not probed.</summary>
+    public string? GetLastResult(ServerAddress server) => _servers.GetValueOrDefault(server).Fault;
+
+    public bool IsAvoided(ServerAddress server) => _servers.GetValueOrDefault(server).IsAvoided;
+
+    /// <summary>Whether work that waits at the server should move. If no other server passes, nothing moves.</summary>
+    public bool ShouldLeave(ServerAddress server) => _hasPassingServer && IsAvoided(server);
+
+    /// <summary>Returns a rank for new calls, where a lower rank is better. If no server passes, all ranks are 0.</summary>
+    public int Rank(ServerAddress server)
+    {
+        var history = _servers.GetValueOrDefault(server);
+
+        // One such failure is enough, because a new call would only wait there. All followers report the other faults
+        // at once if the leader is overloaded, and their stale reads must not move to that leader.
+        var isDown = history.Fault is ServerFaults.NoResponse or ServerFaults.NoLeader;
+        return _hasPassingServer ? (isDown ? 2 : 0) + (history.IsAvoided ? 1 : 0) : 0;
+    }
+
+    private static History Advance(History before, string? fault, bool othersWork, TimeSpan now)
+    {
+        var passingSince = fault is null ? before.PassingSince ?? now : (TimeSpan?)null;
+        return new History(
+            fault,
+            Failures: ((before.Failures << 1) | (fault is not null && othersWork ? 1u : 0u)) & LastFiveRounds,
+            passingSince,
+            IsAvoided: before.IsAvoided && (passingSince is null || now - passingSince < Probation)
+        );
+    }
+
+    /// <param name="Failures">One bit for each round, with the last round in the lowest bit.</param>
+    private readonly record struct History(string? Fault, uint Failures, TimeSpan? PassingSince, bool IsAvoided)
+    {
+        public bool FailsRepeatedly => (Failures & 1) == 1 && uint.PopCount(Failures) >= FailuresMin;
+    }
+}
