@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>Generates the diagram of the projects in docs/architecture.md from the project files.</summary>
 public sealed partial class ProjectDiagram

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>
 /// A core is told the time and handed a <c>Random</c>; it does not wait, lock, log or do I/O. A list of banned symbols

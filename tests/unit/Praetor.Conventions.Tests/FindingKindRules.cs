@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>
 /// The kinds of findings are the constants of <c>FindingKinds</c>. An alert rule that names another kind never fires.

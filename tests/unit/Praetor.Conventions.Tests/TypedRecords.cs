@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>
 /// A field that is named by a text compiles when it is misspelt, and reads as zero. So only the model does that.

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>
 /// A type with a method <c>Read</c>, <c>Decode</c> or <c>Parse</c> (also <c>TryRead</c>, <c>ReadAsync</c>) that takes

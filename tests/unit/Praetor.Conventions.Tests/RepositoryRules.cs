@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>The repository's own rules. A failure names the place and says what to do instead.</summary>
 public sealed partial class RepositoryRules
@@ -57,7 +57,7 @@ public sealed partial class RepositoryRules
     {
         var wrong =
             from line in Repository.Lines("src", ".cs").Concat(Repository.Lines("tests", ".cs"))
-            where !line.Place.StartsWith("tests/unit/Praetor.Tidy/", StringComparison.Ordinal)
+            where !line.Place.StartsWith("tests/unit/Praetor.Conventions.Tests/", StringComparison.Ordinal)
             from rule in BannedWords
             where rule.Pattern.IsMatch(line.Line)
             select $"{line.Place}: {rule.Instead}";
@@ -116,7 +116,7 @@ public sealed partial class RepositoryRules
                 .Lines("src", ".cs", ".csproj")
                 .Concat(Repository.Lines("tests", ".cs", ".csproj", ".sh"))
                 .Concat(Repository.Lines("eng", ".sh", ".py"))
-            where !line.Place.StartsWith("tests/unit/Praetor.Tidy/", StringComparison.Ordinal)
+            where !line.Place.StartsWith("tests/unit/Praetor.Conventions.Tests/", StringComparison.Ordinal)
             where line.Line.Contains("/work/", StringComparison.Ordinal)
             select $"{line.Place}: the repository stands alone";
 

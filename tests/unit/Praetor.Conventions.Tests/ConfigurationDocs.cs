@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>What is promised of configuration keys, and what is not true of them yet.</summary>
 public sealed partial class ConfigurationDocs

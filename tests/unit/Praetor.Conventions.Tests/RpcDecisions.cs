@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>Decisions use an error's code and a method's declaration, and never their texts (decision 0015).</summary>
 public sealed partial class RpcDecisions

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>
 /// Keeps tests/support/surface/core.tsv: every endpoint, parameter, command, key, name and message of Consul that an

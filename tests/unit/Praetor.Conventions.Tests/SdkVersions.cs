@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>Nothing ties the ordinary build to one SDK. See docs/decisions/0020-any-sdk-builds-praetor.md.</summary>
 public sealed class SdkVersions

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>
 /// Phrases that were removed from the code and the docs because readers did not understand them at once or could not
@@ -47,7 +47,7 @@ public sealed class PlainWords
                 .Concat(Repository.Lines("tests", ".cs"))
                 .Concat(Repository.Lines("docs", ".md"))
                 .Concat(Repository.Lines(".", "README.md", "CONTRIBUTING.md"))
-            where !line.Place.StartsWith("tests/unit/Praetor.Tidy/", StringComparison.Ordinal)
+            where !line.Place.StartsWith("tests/unit/Praetor.Conventions.Tests/", StringComparison.Ordinal)
             // The names of tests are sentences too.
             from Match found in any.Matches(line.Line.Replace('_', ' '))
             select $"{line.Place}: \"{found.Value}\"; write: {Phrases[found.Value]}";

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>The files of the repository, read as text; nothing is built or run.</summary>
 internal static class Repository

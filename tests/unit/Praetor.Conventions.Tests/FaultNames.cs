@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>
 /// A function that returns null if all is well, and otherwise why not, has one name. CONTRIBUTING.md states it.

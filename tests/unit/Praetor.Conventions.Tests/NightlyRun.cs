@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace Praetor.Tidy;
+namespace Praetor.Conventions.Tests;
 
 /// <summary>A new scenario or stage must also be added to the list that makes it run every night.</summary>
 public sealed class NightlyRun
