@@ -35,13 +35,13 @@ stage_end-to-end() {
   xunit Praetor.EndToEnd
 }
 
-stage_field() {
+stage_regressions() {
   eng/setup.sh clients
   if is_full; then eng/setup.sh other-tools firewalls; fi
   use_executable
   # The trial takes too long for CI, but the tests of its rules do not.
   once build
-  pytest -n 4 tests/end-to-end/field tests/end-to-end/trial tests/support/harness
+  pytest -n 4 tests/end-to-end/regressions tests/end-to-end/trial tests/support/harness
 }
 
 # Traffic through the built-in proxy. CI runs the scenarios that need no long wait and no large transfer.

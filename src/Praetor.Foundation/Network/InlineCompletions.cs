@@ -12,7 +12,7 @@ namespace Praetor.Foundation.Network;
 /// </summary>
 /// <remarks>
 /// .NET's public switch for this applies to all sockets of the process, and one long request would then stop all
-/// others. The property for one socket is internal, and kept for callers like this one. The field case
+/// others. The property for one socket is internal, and kept for callers like this one. The regression test
 /// <c>busy-thread-pool-does-not-stall-raft</c> fails if a new runtime changes it. Windows has no such property.
 /// </remarks>
 public static class InlineCompletions

@@ -41,7 +41,7 @@ for host in s1 s2 s3; do at "$host" systemctl start consul; done
 eventually "three empty servers vote" voters 3
 follow s2 'restore -force backup.snap'
 eventually "the key is restored" kept s3
-not_run 'init -restore'  # The field case init-restore-rebuilds-a-cluster runs this command.
+not_run 'init -restore'  # The regression test init-restore-rebuilds-a-cluster runs this command.
 not_run accept-data-loss # It takes a damaged log, as the tests of Praetor.Consensus make one.
-not_run raft-cluster     # The field case two-clusters-in-one-datacenter moves a client agent.
+not_run raft-cluster     # The regression test two-clusters-in-one-datacenter moves a client agent.
 followed

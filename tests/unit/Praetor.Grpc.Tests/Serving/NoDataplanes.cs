@@ -5,7 +5,7 @@ using Praetor.ServerCalls;
 namespace Praetor.Grpc.Tests.Serving;
 
 /// <summary>
-/// For servers in tests that no dataplane calls. tests/end-to-end/field/mesh/test_dataplanes_are_served.py makes those
+/// For servers in tests that no dataplane calls. tests/end-to-end/regressions/mesh/test_dataplanes_are_served.py makes those
 /// calls.
 /// </summary>
 internal sealed class NoDataplanes : IDataplaneCalls

@@ -16,7 +16,7 @@ using Xunit;
 namespace Praetor.Server.Tests.Journal;
 
 /// <summary>
-/// The journal of one whole server with access control. The field case of the journal has several servers.
+/// The journal of one whole server with access control. The regression test of the journal has several servers.
 /// </summary>
 public sealed class JournalTests : IAsyncLifetime
 {

@@ -1,0 +1,31 @@
+"""A host sets variables of OpenTelemetry for all its programs, and the SDK reads more of them than the agent does.
+
+Expected: the agent starts and sends traces.
+
+https://github.com/open-telemetry/opentelemetry-dotnet/issues/7692
+https://github.com/open-telemetry/opentelemetry-dotnet/pull/2188
+"""
+
+import pytest
+
+from regressions.telemetry.traces import Collector, send_traced_request, start_traced_agent
+from harness.waiting import wait_until
+
+
+@pytest.mark.full(reason="it waits for the exporter's interval")
+def test_opentelemetry_environment_variables():
+    collector = Collector()
+
+    agent = start_traced_agent(
+        OTEL_EXPORTER_OTLP_CERTIFICATE="/missing",
+        OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE="/missing",
+        OTEL_EXPORTER_OTLP_HEADERS="no pair",
+        OTEL_EXPORTER_OTLP_TIMEOUT="10s",
+        OTEL_EXPORTER_OTLP_PROTOCOL="grpc",
+        OTEL_BSP_MAX_QUEUE_SIZE="0",
+        OTEL_RESOURCE_ATTRIBUTES="no pair",
+        OTEL_TRACES_SAMPLER="xray",
+        OTEL_TRACES_SAMPLER_ARG="endpoint=x",
+    )
+    send_traced_request(agent, "ab" * 16)
+    wait_until(lambda: collector.has_trace("ab" * 16), "the trace of a client arrives")
