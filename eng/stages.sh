@@ -277,18 +277,18 @@ stage_mutants() {
 }
 
 # The simulations with many more seeds than the unit tests use.
-stage_hunts() {
+stage_simulations() {
   once build
-  local hunts=(
+  local simulations=(
     "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100"
     "servers --seeds 1000" "agent --seeds 200" "expiry --seeds 100" "stream --seeds 100" "versions --seeds 200"
     "recovery --seeds 1000" "partial-faults --seeds 1000"
     "mesh --seeds 100" "peering --seeds 100" "members --seeds 2000" "gossip-fuzz --count 1000000"
   )
-  for hunt in "${hunts[@]}"; do
-    echo "= $hunt"
+  for simulation in "${simulations[@]}"; do
+    echo "= $simulation"
     # shellcheck disable=SC2086
-    check dotnet artifacts/bin/Praetor.Simulation/debug/Praetor.Simulation.dll --scenario $hunt
+    check dotnet artifacts/bin/Praetor.Simulation/debug/Praetor.Simulation.dll --scenario $simulation
   done
 }
 

@@ -21,7 +21,7 @@ export DOTNET_TieredPGO=0
 # The stages that run alone come first. The longest of the others, `web-ui`, follows, and the shorter ones run beside it.
 # The start of `web-ui` keeps all cores busy, so its first neighbour is `docs`, which has no deadlines.
 ci=(end-to-end regressions traffic web-ui docs templates xds go dotnet deploy format)
-only_full=(walkthroughs samples containers packages fuzz mutants hunts overload partial-faults)
+only_full=(walkthroughs samples containers packages fuzz mutants simulations overload partial-faults)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
 case "${1:-}" in -h | --help) usage && exit ;; esac

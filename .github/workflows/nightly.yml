@@ -24,7 +24,7 @@ jobs:
           - walkthroughs samples containers packages
           - fuzz
           - mutants
-          - hunts
+          - simulations
           - overload
           - partial-faults
     runs-on: ubuntu-24.04

@@ -25,8 +25,8 @@ switch (args)
         return 0;
     case ["--history", var path]:
         return HistoryFile.Check(await File.ReadAllLinesAsync(path), Console.Out) ? 0 : 1;
-    case [..] when Hunt.TryParse(args) is { } hunt:
-        var outcome = hunt.Run();
+    case [..] when SeedSweep.TryParse(args) is { } sweep:
+        var outcome = sweep.Run();
         Console.WriteLine(outcome.ToString(CultureInfo.InvariantCulture));
         return outcome.Failure is null ? 0 : 1;
     default:

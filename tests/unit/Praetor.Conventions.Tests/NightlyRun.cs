@@ -9,7 +9,7 @@ public sealed class NightlyRun
     [Fact]
     public void Stage_hunts_runs_every_simulation_scenario() =>
         Assert.Empty(
-            FindWords("tests/simulation/Praetor.Simulation/Hunt.cs", "\"([a-z-]+)\" =>")
+            FindWords("tests/simulation/Praetor.Simulation/SeedSweep.cs", "\"([a-z-]+)\" =>")
                 .Except(FindWords("eng/stages.sh", "\"([a-z-]+) --seeds "))
         );
 

@@ -1,4 +1,4 @@
-"""Hunts for bodies whose cost grows with the square of their length. Bug: a long key above a long list took 4 GB for
+"""Searches for bodies whose cost grows with the square of their length. Bug: a long key above a long list took 4 GB for
 64 KB, without a token.
 
 Each list and map in the bodies of the golden scenarios gets thousands of elements, while each text or key beside or

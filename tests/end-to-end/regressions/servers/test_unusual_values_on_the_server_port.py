@@ -1,4 +1,4 @@
-"""Hunts for stored values that break the reads of others.
+"""Searches for stored values that break the reads of others.
 
 The server port takes values that JSON cannot carry. Each field of the records that a service or a node may write
 gets such values in turn. After each write that is accepted, listings must still be JSON, DNS must respond, and the
@@ -108,7 +108,7 @@ def test_unusual_values_on_the_server_port():
         except (ValueError, http.client.HTTPException) as error:
             return error
 
-    def hunt(record, write, reads, undo=lambda reply: None):
+    def search(record, write, reads, undo=lambda reply: None):
         accepted = 0
         for what, changed in [*generate_variants(record), ("nothing", record)]:
             error, reply = write(changed)
@@ -142,7 +142,7 @@ def test_unusual_values_on_the_server_port():
         },
     )
     instance = call("Health.ServiceNodes", {"ServiceName": "p"})[1]["Nodes"][0]
-    hunt(
+    search(
         {**node, "Service": instance["Service"], "Check": instance["Checks"][0]},
         lambda it: call("Catalog.Register", it),
         [*CATALOG, "p.service.consul", "web.connect.consul"],
@@ -155,7 +155,7 @@ def test_unusual_values_on_the_server_port():
             f"the server accepts the {kind} entry",
         )
         entry = unpack_all(call("ConfigEntry.Get", {"Kind": kind, "Name": "web"})[1])[1]
-        hunt(
+        search(
             entry,
             lambda it: call("ConfigEntry.Apply", pack(kind) + pack({"Datacenter": "dc1", "Op": "upsert", "Entry": it})),
             [
@@ -168,7 +168,7 @@ def test_unusual_values_on_the_server_port():
         )
 
     agent.put("/v1/session/create", {"TTL": "1h"})
-    hunt(
+    search(
         {**call("Session.List", {})[1]["Sessions"][0], "ID": ""},
         lambda it: call("Session.Apply", {"Op": "create", "Session": it}),
         ["session/list"],
@@ -180,7 +180,7 @@ def test_unusual_values_on_the_server_port():
         "/v1/query",
         {"Name": "first", "Service": {"Service": "p", "Tags": ["t"], "Failover": {"Datacenters": ["dc2"]}}},
     )
-    hunt(
+    search(
         {**call("PreparedQuery.List", {})[1]["Queries"][0], "ID": "", "Name": "q"},
         lambda it: call("PreparedQuery.Apply", {"Op": "create", "Query": it}),
         ["query"],
@@ -188,7 +188,7 @@ def test_unusual_values_on_the_server_port():
     )
 
     agent.put("/v1/kv/k", "v")
-    hunt(
+    search(
         call("KVS.Get", {"Key": "k"})[1]["Entries"][0],
         lambda it: call("KVS.Apply", {"Op": "set", "DirEnt": it}),
         ["kv/?recurse", "kv/?keys", "praetor/keys", "praetor/journal"],

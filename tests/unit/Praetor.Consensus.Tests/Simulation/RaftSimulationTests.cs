@@ -6,7 +6,7 @@ namespace Praetor.Consensus.Tests.Simulation;
 
 /// <summary>
 /// Clusters of one, three and five under faults. Goal: no safety property breaks at any step, and the cluster works
-/// again when the faults stop. Method: seeded runs of the real core, log and recovery. Long hunts:
+/// again when the faults stop. Method: seeded runs of the real core, log and recovery. Long runs:
 /// tests/simulation/Praetor.Simulation.
 /// </summary>
 public sealed class RaftSimulationTests

@@ -8,10 +8,10 @@ using Praetor.TestKit.Gossip;
 namespace Praetor.Simulation;
 
 /// <summary>Runs a scenario over a range of seeds, on all processors, and stops at the first that fails.</summary>
-internal sealed record Hunt(string Name, Func<int, SimulationReport> Scenario, int FirstSeed, int Seeds)
+internal sealed record SeedSweep(string Name, Func<int, SimulationReport> Scenario, int FirstSeed, int Seeds)
 {
     /// <returns>Null if the command line makes no sense.</returns>
-    public static Hunt? TryParse(string[] args)
+    public static SeedSweep? TryParse(string[] args)
     {
         var values = new Dictionary<string, string>(StringComparer.Ordinal)
         {
@@ -49,11 +49,11 @@ internal sealed record Hunt(string Name, Func<int, SimulationReport> Scenario, i
             && int.TryParse(values["--seeds"], CultureInfo.InvariantCulture, out var seeds)
             && seed >= 0
             && seeds > 0
-            ? new Hunt(values["--scenario"], scenario, seed, seeds)
+            ? new SeedSweep(values["--scenario"], scenario, seed, seeds)
             : null;
     }
 
-    public HuntOutcome Run()
+    public SweepOutcome Run()
     {
         var began = Stopwatch.GetTimestamp();
         var reports = new SimulationReport?[Seeds];
@@ -77,7 +77,7 @@ internal sealed record Hunt(string Name, Func<int, SimulationReport> Scenario, i
                 }
             }
         );
-        return new HuntOutcome(
+        return new SweepOutcome(
             failure,
             [.. reports.OfType<SimulationReport>()],
             Stopwatch.GetElapsedTime(began),
@@ -92,8 +92,8 @@ internal sealed record Hunt(string Name, Func<int, SimulationReport> Scenario, i
             """;
 }
 
-/// <summary>What a hunt found.</summary>
-internal sealed record HuntOutcome(
+/// <summary>What a sweep found.</summary>
+internal sealed record SweepOutcome(
     string? Failure,
     IReadOnlyList<SimulationReport> Reports,
     TimeSpan Took,
