@@ -91,7 +91,7 @@ stage_go() {
   # These parts need no particular server to stay the leader, so a loaded machine only makes them slower.
   local parts="rpc removals client replay"
   if is_full; then parts=""; fi
-  PARTS=$parts check tests/end-to-end/peer/prove.sh "$PRAETOR_BINARY"
+  PARTS=$parts check tests/end-to-end/go-partner/prove.sh "$PRAETOR_BINARY"
 }
 
 # The NuGet packages. They have a solution of their own, so that `quick` neither restores nor builds them.
@@ -325,8 +325,8 @@ publish() {
 }
 
 build_go_partner() {
-  mkdir -p artifacts/peer
-  tests/end-to-end/peer/build.sh artifacts/peer/peer
+  mkdir -p artifacts/go-partner
+  tests/end-to-end/go-partner/build.sh artifacts/go-partner/go-partner
 }
 
 # Sets PRAETOR_BINARY unless the user has set it: to the native executable for `full`, and otherwise to the ordinary build.
@@ -364,7 +364,7 @@ use_earlier_executable() {
 
 use_go_partner() {
   once build_go_partner
-  export PRAETOR_PEER=$PWD/artifacts/peer/peer
+  export PRAETOR_GO_PARTNER=$PWD/artifacts/go-partner/go-partner
 }
 
 use_systemd() {
@@ -457,7 +457,7 @@ xunit() {
 # print_repeat_commands ASSEMBLY: reads the output of xunit, and prints a command for each test method that has failed.
 print_repeat_commands() {
   local name method settings=""
-  for name in PRAETOR_{SEED,TESTS,BINARY,PEER}; do
+  for name in PRAETOR_{SEED,TESTS,BINARY,GO_PARTNER}; do
     [ -z "${!name:-}" ] || settings+=$(printf '%s=%q ' "$name" "${!name}")
   done
   sed -nE 's/^ *([[:alnum:]_.+]+).* \[FAIL\]$/\1/p' | sort -u | while read -r method; do

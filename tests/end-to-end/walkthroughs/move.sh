@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # docs/howto/move-from-consul.md: servers move to Praetor one at a time, and one moves back. Servers made of HashiCorp's Raft and Serf
-# libraries (tests/end-to-end/peer, the program in PRAETOR_PEER) stand for Consul's. They do not follow gossip as Consul's leader does, so what that
+# libraries (tests/end-to-end/go-partner, the program in PRAETOR_GO_PARTNER) stand for Consul's. They do not follow gossip as Consul's leader does, so what that
 # leader would do is done here: it removes a server that left, and adds one that joined.
 source "$(dirname "$0")/lib.sh"
-peer=${PRAETOR_PEER:?names the program of tests/end-to-end/peer}
+partner=${PRAETOR_GO_PARTNER:?names the program of tests/end-to-end/go-partner}
 hosts m1=10.77.7.11 m2=10.77.7.12 m3=10.77.7.13
 old() {
-  on "$1" "$peer" server -node="$1" -bind="10.77.7.1${1#m}" -join=10.77.7.11,10.77.7.12 "${@:2}" >>"$work/$1.log" 2>&1 &
+  on "$1" "$partner" server -node="$1" -bind="10.77.7.1${1#m}" -join=10.77.7.11,10.77.7.12 "${@:2}" >>"$work/$1.log" 2>&1 &
   started+=($!)
   echo $! >"$work/$1.pid"
 }

@@ -5,7 +5,7 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Grpc;
 
 /// <summary>
-/// A subscription made with Google's gRPC library: the program of tests/end-to-end/peer, which PRAETOR_PEER names.
+/// A subscription made with Google's gRPC library: the program of tests/end-to-end/go-partner, which PRAETOR_GO_PARTNER names.
 /// </summary>
 internal sealed class GoSubscription : IAsyncDisposable
 {
@@ -18,8 +18,8 @@ internal sealed class GoSubscription : IAsyncDisposable
     /// <param name="request">The request message in hex.</param>
     public GoSubscription(int port, string request)
     {
-        var peer = Environment.GetEnvironmentVariable("PRAETOR_PEER");
-        Assert.SkipUnless(File.Exists(peer), "PRAETOR_PEER does not name the test partner");
+        var peer = Environment.GetEnvironmentVariable("PRAETOR_GO_PARTNER");
+        Assert.SkipUnless(File.Exists(peer), "PRAETOR_GO_PARTNER does not name the test partner");
         _program = Program.Start(
             peer,
             ["grpc", "-addr", $"127.0.0.1:{port}", Method, request],

@@ -5,15 +5,15 @@ namespace Praetor.EndToEnd.Tls;
 
 /// <summary>
 /// Goal: our servers speak TLS with servers written in Go, in both directions. Method: a Raft cluster of one of ours
-/// and the program of tests/end-to-end/peer, which has HashiCorp's Raft and Go's TLS; each of them leads once.
+/// and the program of tests/end-to-end/go-partner, which has HashiCorp's Raft and Go's TLS; each of them leads once.
 /// </summary>
 public sealed class MixedClusterTests
 {
     [Fact]
     public async Task Go_server_and_Praetor_server_can_each_lead_the_other_over_TLS()
     {
-        var program = Environment.GetEnvironmentVariable("PRAETOR_PEER");
-        Assert.SkipUnless(File.Exists(program), "PRAETOR_PEER does not name the test partner");
+        var program = Environment.GetEnvironmentVariable("PRAETOR_GO_PARTNER");
+        Assert.SkipUnless(File.Exists(program), "PRAETOR_GO_PARTNER does not name the test partner");
         using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
         await using var ours = new AgentProcess(_ => new JsonObject

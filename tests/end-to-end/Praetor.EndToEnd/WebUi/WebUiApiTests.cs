@@ -206,7 +206,7 @@ public sealed partial class WebUiApiTests
     {
         await agent.StartAsync();
         using var archive = new StreamContent(
-            File.OpenRead(Path.Combine(Repository.Root, "tests/end-to-end/peer/captures/full.snap"))
+            File.OpenRead(Path.Combine(Repository.Root, "tests/end-to-end/go-partner/captures/full.snap"))
         );
         using var response = await agent.Http.PutAsync("/v1/snapshot", archive, Cancelled);
         response.EnsureSuccessStatusCode();

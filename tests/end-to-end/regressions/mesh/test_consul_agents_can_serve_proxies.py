@@ -1,5 +1,5 @@
 """A server responds to the calls that a client agent of Consul 1.16.4 makes for a sidecar and for each kind of gateway,
-as Consul did (tests/end-to-end/peer/captures/rpc/proxies.jsonl). The recorded bytes are sent to the recorded state,
+as Consul did (tests/end-to-end/go-partner/captures/rpc/proxies.jsonl). The recorded bytes are sent to the recorded state,
 without its peer, and all fields of the replies are compared.
 """
 
@@ -69,7 +69,7 @@ def register(agent, node, name, **fields):
 def test_consul_agents_can_serve_proxies():
     rows = {
         int(row["id"][-4:]): row
-        for row in map(json.loads, open(f"{REPOSITORY}/tests/end-to-end/peer/captures/rpc/proxies.jsonl"))
+        for row in map(json.loads, open(f"{REPOSITORY}/tests/end-to-end/go-partner/captures/rpc/proxies.jsonl"))
     }
 
     def send(row):

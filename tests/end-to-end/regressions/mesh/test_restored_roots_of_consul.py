@@ -10,7 +10,7 @@ def test_restored_roots_of_consul(agent):
     own = agent.get("/v1/agent/connect/ca/leaf/web")
     assert own.status == 200 and "PRIVATE KEY" in own.json["PrivateKeyPEM"], "a new cluster signs leaves"
 
-    restored = agent.run_cli("snapshot", "restore", f"{REPOSITORY}/tests/end-to-end/peer/captures/full.snap")
+    restored = agent.run_cli("snapshot", "restore", f"{REPOSITORY}/tests/end-to-end/go-partner/captures/full.snap")
     roots = agent.get("/v1/connect/ca/roots")
     assert roots.status == 200 and [roots.json["ActiveRootID"]] == [
         it["ID"] for it in roots.json["Roots"] if it["Active"]

@@ -10,7 +10,7 @@ from harness.agents import Agent
 from harness.files import REPOSITORY
 from harness.waiting import WAIT_SECONDS
 
-CALLS = "tests/end-to-end/peer/captures/rpc/calls.jsonl"
+CALLS = "tests/end-to-end/go-partner/captures/rpc/calls.jsonl"
 
 
 def test_rpc_methods_are_served():

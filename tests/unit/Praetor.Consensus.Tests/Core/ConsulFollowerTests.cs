@@ -5,7 +5,7 @@ namespace Praetor.Consensus.Tests.Core;
 
 /// <summary>
 /// A follower of HashiCorp Raft rejects a previous entry that conflicts, and also one that it has only in its snapshot.
-/// Its hint is its last index in both cases. <c>GoPeerTests</c> shows that with a real one.
+/// Its hint is its last index in both cases. <c>GoPartnerTests</c> shows that with a real one.
 /// </summary>
 public sealed class ConsulFollowerTests
 {

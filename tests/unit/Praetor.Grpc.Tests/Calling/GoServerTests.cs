@@ -12,7 +12,7 @@ namespace Praetor.Grpc.Tests.Calling;
 
 /// <summary>
 /// Our gRPC client against a server of Google's library for Go, which Consul's servers use: the program of
-/// tests/end-to-end/peer.
+/// tests/end-to-end/go-partner.
 /// </summary>
 [Trait("Needs", "Go")]
 public sealed class GoServerTests
@@ -26,8 +26,8 @@ public sealed class GoServerTests
     [Fact]
     public async Task Subscription_at_a_Go_server_delivers_its_events()
     {
-        var program = Environment.GetEnvironmentVariable("PRAETOR_PEER");
-        Assert.SkipUnless(File.Exists(program), "PRAETOR_PEER does not name the test partner");
+        var program = Environment.GetEnvironmentVariable("PRAETOR_GO_PARTNER");
+        Assert.SkipUnless(File.Exists(program), "PRAETOR_GO_PARTNER does not name the test partner");
         var address = FreeAddress();
         using var server = Process.Start(
             new ProcessStartInfo(program, ["grpc-server", "-addr", address, Instance, End])

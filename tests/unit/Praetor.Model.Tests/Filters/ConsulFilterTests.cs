@@ -9,7 +9,7 @@ namespace Praetor.Model.Tests.Filters;
 
 /// <summary>
 /// Goal: filters match what they match in Consul, and are rejected with the same words. Method: <c>peer filter</c>
-/// (tests/end-to-end/peer) evaluated the expressions of <c>cases.jsonl</c> over <c>records.json</c> with the library
+/// (tests/end-to-end/go-partner) evaluated the expressions of <c>cases.jsonl</c> over <c>records.json</c> with the library
 /// that Consul uses. To add a case, write a line with its type and filter and run
 /// <c>peer filter records.json &lt;cases.jsonl</c> for the results.
 /// </summary>

@@ -13,7 +13,7 @@ namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>One cluster with a real HashiCorp Raft node, as leader and as follower.</summary>
 [Trait("Needs", "Go")]
-public sealed class GoPeerTests
+public sealed class GoPartnerTests
 {
     // {LastIndex: 1}, as Consul's states begin.
     private static readonly byte[] EmptyState = Convert.FromHexString("81a94c617374496e64657801");
@@ -29,7 +29,7 @@ public sealed class GoPeerTests
     [Fact]
     public async Task Leadership_entries_and_snapshots_of_a_Go_server_reach_ours()
     {
-        await using var peer = await GoPeer.StartAsync("127.0.13.11", "-expect", "1");
+        await using var peer = await GoPartner.StartAsync("127.0.13.11", "-expect", "1");
         await UntilAsync(peer, "role", "Leader");
         await using var first = await JoinAsync(peer, "one", "127.0.13.12:8300");
         await using var second = await JoinAsync(peer, "two", "127.0.13.13:8300");
@@ -86,7 +86,7 @@ public sealed class GoPeerTests
         }
 
         await leader.Node.TakeSnapshotAsync(CancellationToken.None);
-        await using var peer = await GoPeer.StartAsync("127.0.13.16");
+        await using var peer = await GoPartner.StartAsync("127.0.13.16");
         var id = new ServerId(peer.State().GetProperty("id").GetString()!);
         var added = await leader.Node.PutServerAsync(
             new RaftServer(id, peer.Address, Suffrage.NonVoter),
@@ -112,7 +112,7 @@ public sealed class GoPeerTests
     [Fact]
     public async Task Go_server_applies_no_entry_of_a_deposed_leader_after_a_probe()
     {
-        await using var peer = await GoPeer.StartAsync("127.0.13.17");
+        await using var peer = await GoPartner.StartAsync("127.0.13.17");
 
         await AppendAsync(peer.Address, term: 1, previous: 0, commit: 0, [.. Entries(1, 2, term: 1)]);
         await AppendAsync(peer.Address, term: 2, previous: 1, commit: 2, []);
@@ -129,7 +129,7 @@ public sealed class GoPeerTests
     [Fact]
     public async Task Go_server_whose_log_conflicts_soon_after_its_snapshot_catches_up()
     {
-        await using var peer = await GoPeer.StartAsync("127.0.13.19");
+        await using var peer = await GoPartner.StartAsync("127.0.13.19");
         await using var leader = NewMember("one", "127.0.13.20:8300");
         await leader.StartAsync();
         var id = new ServerId(peer.State().GetProperty("id").GetString()!);
@@ -187,7 +187,7 @@ public sealed class GoPeerTests
     private static IEnumerable<LogEntry> Entries(int first, int last, ulong term) =>
         Enumerable.Range(first, last - first + 1).Select(index => LogTesting.Entry((ulong)index, term, "\0"));
 
-    private static List<int> AppliedTerms(GoPeer peer) =>
+    private static List<int> AppliedTerms(GoPartner peer) =>
         [.. from entry in JsonNode.Parse(peer.Entries(1))?.AsArray() ?? [] select (int)entry["term"]!];
 
     private static TcpMember NewMember(string id, string address) =>
@@ -200,7 +200,7 @@ public sealed class GoPeerTests
             new RawMachine()
         );
 
-    private static async Task<TcpMember> JoinAsync(GoPeer peer, string id, string address)
+    private static async Task<TcpMember> JoinAsync(GoPartner peer, string id, string address)
     {
         var member = NewMember(id, address);
         await member.StartAsync();
@@ -214,7 +214,7 @@ public sealed class GoPeerTests
             () => $"{member.Server.Id} has {string.Join(' ', member.Raw.Entries)}; {member.Node.View}"
         );
 
-    private static Task UntilAsync(GoPeer peer, string property, string value) =>
+    private static Task UntilAsync(GoPartner peer, string property, string value) =>
         TcpClusterTests.UntilAsync(
             () => peer.State().GetProperty(property).GetString() == value,
             () => $"{peer.State()}"

@@ -5,14 +5,14 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>
-/// A server with a real HashiCorp Raft node: the program of tests/end-to-end/peer, which PRAETOR_PEER names.
+/// A server with a real HashiCorp Raft node: the program of tests/end-to-end/go-partner, which PRAETOR_GO_PARTNER names.
 /// </summary>
-internal sealed class GoPeer : IAsyncDisposable
+internal sealed class GoPartner : IAsyncDisposable
 {
     private readonly Process _process;
     private readonly HttpClient _http;
 
-    private GoPeer(Process process, string host) =>
+    private GoPartner(Process process, string host) =>
         (_process, Host, _http) = (process, host, new HttpClient { BaseAddress = new Uri($"http://{host}:8400") });
 
     public string Host { get; }
@@ -22,10 +22,10 @@ internal sealed class GoPeer : IAsyncDisposable
     /// <summary>Starts one; skips the test where there is no such program.</summary>
     /// <param name="host">An address on loopback; its ports 8300, 8301, 8302 and 8400 are used.</param>
     /// <param name="arguments">More for <c>peer server</c>.</param>
-    public static async Task<GoPeer> StartAsync(string host, params string[] arguments)
+    public static async Task<GoPartner> StartAsync(string host, params string[] arguments)
     {
-        var program = Environment.GetEnvironmentVariable("PRAETOR_PEER");
-        Assert.SkipUnless(File.Exists(program), "PRAETOR_PEER does not name the test partner");
+        var program = Environment.GetEnvironmentVariable("PRAETOR_GO_PARTNER");
+        Assert.SkipUnless(File.Exists(program), "PRAETOR_GO_PARTNER does not name the test partner");
         var process = Process.Start(
             new ProcessStartInfo(program, ["server", "-node", $"go-{host}", "-bind", host, .. arguments])
             {
@@ -37,7 +37,7 @@ internal sealed class GoPeer : IAsyncDisposable
         process.ErrorDataReceived += static (_, _) => { };
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
-        var peer = new GoPeer(process, host);
+        var peer = new GoPartner(process, host);
         await TcpClusterTests.UntilAsync(() => peer.IsReady(), () => $"{host} does not respond");
         return peer;
     }
