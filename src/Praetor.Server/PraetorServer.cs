@@ -206,7 +206,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
         }
 
         _core.LeaderTasks.Wake();
-        _features.GroupLoop.Wake();
+        _features.RaftPeersLoop.Wake();
     }
 
     /// <summary>

@@ -14,7 +14,6 @@ using Praetor.Server.ExternalChecks;
 using Praetor.Server.Federation;
 using Praetor.Server.Gateways;
 using Praetor.Server.Gossip;
-using Praetor.Server.Group;
 using Praetor.Server.Intentions;
 using Praetor.Server.Journal;
 using Praetor.Server.Kv;
@@ -24,6 +23,7 @@ using Praetor.Server.Mesh;
 using Praetor.Server.Peerings;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.PreparedQueries;
+using Praetor.Server.RaftPeers;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
 using Praetor.Server.Subscriptions;
@@ -69,7 +69,7 @@ internal sealed class ServerFeatures
         CoordinatesFeature.AddTo(core);
         var announcement = GossipFeature.AddTo(core);
         var journal = JournalFeature.AddTo(core);
-        GroupLoop = GroupFeature.AddTo(core, _autopilot, progress, versions);
+        RaftPeersLoop = RaftPeersFeature.AddTo(core, _autopilot, progress, versions);
         Gateways = FederationFeature.AddTo(core);
         GatewaysFeature.AddTo(core);
         var proxies = MeshFeature.AddTo(core);
@@ -90,7 +90,7 @@ internal sealed class ServerFeatures
 
     public ConfigEntryBootstrap EntryBootstrap { get; }
 
-    public GroupLoop GroupLoop { get; }
+    public RaftPeersLoop RaftPeersLoop { get; }
 
     public GatewayLocator Gateways { get; }
 

@@ -5,10 +5,10 @@ using Praetor.Server.Autopilot;
 using Praetor.Server.Backups;
 using Praetor.Server.CA;
 using Praetor.Server.Commands;
-using Praetor.Server.Group;
 using Praetor.Server.Leadership;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.Queries;
+using Praetor.Server.RaftPeers;
 using Praetor.Server.Requests;
 using Praetor.Server.Subscriptions;
 using Praetor.Server.Verification;
@@ -92,7 +92,7 @@ internal sealed class ServerMetrics : IDisposable
         ca.Observe(_meter);
         quota.Observe(_meter);
         _ = new StateMetrics(_meter, store, _datacenter);
-        _ = new GroupMetrics(_meter, raft, lan, autopilot, _datacenter);
+        _ = new MemberMetrics(_meter, raft, lan, autopilot, _datacenter);
     }
 
     /// <summary>Reports the age of the last backup.</summary>

@@ -174,7 +174,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     {
         var best = responses.MaxBy(static it => (it.Leader == it.Status.Address, it.Leader.Length > 0, it.Peers.Count));
         var (voters, health) = best is { Status.Failure: "" }
-            ? await GroupAtAsync(best, token, cancellationToken)
+            ? await ReadRaftPeersAtAsync(best, token, cancellationToken)
             : ([], []);
         var known = responses.Select(it =>
             it.Status with
@@ -204,7 +204,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     /// Reads the voters' addresses. From a leader it also reads their health, because a server with a hanging disk
     /// still responds. If the token may not read the Raft configuration, all peers count as voters.
     /// </summary>
-    private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> GroupAtAsync(
+    private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> ReadRaftPeersAtAsync(
         ServerResponse surveyed,
         string token,
         CancellationToken cancellationToken

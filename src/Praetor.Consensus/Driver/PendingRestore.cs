@@ -7,17 +7,17 @@ namespace Praetor.Consensus.Driver;
 /// </summary>
 internal sealed record PendingRestore(LogIndex After) : RestoreRequest(After), IPendingEntry
 {
-    private readonly PendingGroupRequest _caller = new();
+    private readonly PendingClusterChange _caller = new();
 
     /// <summary>What the snapshot covers; null if the request has ended before that was known.</summary>
     public TaskCompletionSource<SnapshotMark?> Mark { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>How the request ended.</summary>
-    public TaskCompletionSource<GroupStatus> Completion => _caller.Completion;
+    public TaskCompletionSource<ClusterChangeStatus> Completion => _caller.Completion;
 
-    public void Apply(LogIndex index, ApplyResult? response) => Set(GroupStatus.Done);
+    public void Apply(LogIndex index, ApplyResult? response) => Set(ClusterChangeStatus.Done);
 
-    public void Stop() => Set(GroupStatus.Stopped);
+    public void Stop() => Set(ClusterChangeStatus.Stopped);
 
     public void End(RequestEnd end)
     {
@@ -25,7 +25,7 @@ internal sealed record PendingRestore(LogIndex After) : RestoreRequest(After), I
         Mark.TrySetResult(null);
     }
 
-    private void Set(GroupStatus status)
+    private void Set(ClusterChangeStatus status)
     {
         _caller.Set(status);
         Mark.TrySetResult(null);

@@ -24,13 +24,13 @@ public sealed partial class RaftNode
     /// <param name="savedAt">The index at which the state was saved. The log continues at a higher index.</param>
     /// <remarks>
     /// A restore cannot be cancelled, because the state may be on some servers already. If the disk fails when the
-    /// adopted snapshot is renamed, the node stops and the result is <see cref="GroupStatus.Stopped"/>. The next start
+    /// adopted snapshot is renamed, the node stops and the result is <see cref="ClusterChangeStatus.Stopped"/>. The next start
     /// finds the old state, or the new one if only the sync has failed.
     /// </remarks>
     /// <exception cref="StorageException">
     /// The disk fails before the core has adopted the state; nothing has changed.
     /// </exception>
-    public async ValueTask<GroupStatus> RestoreAsync(StateUpload upload, LogIndex savedAt)
+    public async ValueTask<ClusterChangeStatus> RestoreAsync(StateUpload upload, LogIndex savedAt)
     {
         var request = new PendingRestore(savedAt);
         var ended = SubmitAsync(request, request.Completion, CancellationToken.None);

@@ -109,7 +109,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         _disk = await OpenDiskAsync(logger);
         if (PeersFile.Read(seams.Disk, options.DirectoryPath) is { } group)
         {
-            _disk = await RecoverGroupAsync(_disk, group, logger, cancellationToken);
+            _disk = await RecoverClusterAsync(_disk, group, logger, cancellationToken);
         }
 
         PeersFile.WriteInfo(seams.Disk, options.DirectoryPath);
@@ -218,7 +218,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Bootstraps a cluster. Each of its servers must be given the same configuration, with the servers in the same
     /// order. The request is rejected if this server has a log already.
     /// </summary>
-    public ValueTask<GroupStatus> BootstrapAsync(ServerConfiguration group, CancellationToken cancellationToken)
+    public ValueTask<ClusterChangeStatus> BootstrapAsync(ServerConfiguration group, CancellationToken cancellationToken)
     {
         var request = new PendingBootstrap(group);
         return SubmitAsync(request, request.Completion, cancellationToken);
@@ -228,13 +228,13 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Adds a server, or changes its suffrage or address. Only one change can be pending. Completes when the new
     /// configuration is committed.
     /// </summary>
-    public ValueTask<GroupStatus> PutServerAsync(RaftServer server, CancellationToken cancellationToken) =>
+    public ValueTask<ClusterChangeStatus> PutServerAsync(RaftServer server, CancellationToken cancellationToken) =>
         ChangeAsync(new MembershipChange.Put(server), cancellationToken);
 
     /// <summary>
     /// Removes a server from the cluster. A leader that removes itself leads until the removal is committed.
     /// </summary>
-    public ValueTask<GroupStatus> RemoveServerAsync(ServerId server, CancellationToken cancellationToken) =>
+    public ValueTask<ClusterChangeStatus> RemoveServerAsync(ServerId server, CancellationToken cancellationToken) =>
         ChangeAsync(new MembershipChange.Remove(server), cancellationToken);
 
     /// <summary>Changes when snapshots are taken, and how much of the log the next one keeps.</summary>
@@ -252,7 +252,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Hands the leadership to a voter; null for the voter with the most up-to-date log. Completes when this server no
     /// longer leads.
     /// </summary>
-    public ValueTask<GroupStatus> TransferLeadershipAsync(ServerId? target, CancellationToken cancellationToken)
+    public ValueTask<ClusterChangeStatus> TransferLeadershipAsync(ServerId? target, CancellationToken cancellationToken)
     {
         var request = new PendingTransfer(target);
         return SubmitAsync(request, request.Completion, cancellationToken);
@@ -285,7 +285,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         return part;
     }
 
-    private ValueTask<GroupStatus> ChangeAsync(MembershipChange change, CancellationToken cancellationToken)
+    private ValueTask<ClusterChangeStatus> ChangeAsync(MembershipChange change, CancellationToken cancellationToken)
     {
         var request = new PendingChange(change);
         return SubmitAsync(request, request.Completion, cancellationToken);
@@ -376,7 +376,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         return disk;
     }
 
-    private async ValueTask<RaftDisk> RecoverGroupAsync(
+    private async ValueTask<RaftDisk> RecoverClusterAsync(
         RaftDisk disk,
         ServerConfiguration group,
         ILogger logger,
@@ -387,7 +387,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         using (disk)
         {
             RestoreNewestSnapshot(disk);
-            await GroupRecovery.RunAsync(disk, seams.Machine, group, seams.Time.GetUtcNow(), cancellationToken);
+            await ClusterRecovery.RunAsync(disk, seams.Machine, group, seams.Time.GetUtcNow(), cancellationToken);
         }
 
         PeersFile.Delete(seams.Disk, options.DirectoryPath);

@@ -79,59 +79,59 @@ internal sealed record PendingRead : ReadRequest, IPendingRequest
 /// <summary>A membership change whose caller waits until the new configuration is applied.</summary>
 internal sealed record PendingChange(MembershipChange Change) : MembershipRequest(Change), IPendingEntry
 {
-    private readonly PendingGroupRequest _caller = new();
+    private readonly PendingClusterChange _caller = new();
 
-    public TaskCompletionSource<GroupStatus> Completion => _caller.Completion;
+    public TaskCompletionSource<ClusterChangeStatus> Completion => _caller.Completion;
 
-    public void Apply(LogIndex index, ApplyResult? response) => _caller.Set(GroupStatus.Done);
+    public void Apply(LogIndex index, ApplyResult? response) => _caller.Set(ClusterChangeStatus.Done);
 
     public void End(RequestEnd end) => _caller.End(end);
 
-    public void Stop() => _caller.Set(GroupStatus.Stopped);
+    public void Stop() => _caller.Set(ClusterChangeStatus.Stopped);
 }
 
 internal sealed record PendingTransfer(ServerId? Target) : TransferRequest(Target), IPendingRequest
 {
-    private readonly PendingGroupRequest _caller = new();
+    private readonly PendingClusterChange _caller = new();
 
-    public TaskCompletionSource<GroupStatus> Completion => _caller.Completion;
+    public TaskCompletionSource<ClusterChangeStatus> Completion => _caller.Completion;
 
     public void End(RequestEnd end) => _caller.End(end);
 
-    public void Stop() => _caller.Set(GroupStatus.Stopped);
+    public void Stop() => _caller.Set(ClusterChangeStatus.Stopped);
 }
 
 internal sealed record PendingBootstrap(ServerConfiguration Configuration)
     : BootstrapRequest(Configuration),
         IPendingRequest
 {
-    private readonly PendingGroupRequest _caller = new();
+    private readonly PendingClusterChange _caller = new();
 
-    public TaskCompletionSource<GroupStatus> Completion => _caller.Completion;
+    public TaskCompletionSource<ClusterChangeStatus> Completion => _caller.Completion;
 
     public void End(RequestEnd end) => _caller.End(end);
 
-    public void Stop() => _caller.Set(GroupStatus.Stopped);
+    public void Stop() => _caller.Set(ClusterChangeStatus.Stopped);
 }
 
-/// <summary>A caller that waits for a <see cref="GroupStatus"/>.</summary>
-internal sealed class PendingGroupRequest
+/// <summary>A caller that waits for a <see cref="ClusterChangeStatus"/>.</summary>
+internal sealed class PendingClusterChange
 {
-    public TaskCompletionSource<GroupStatus> Completion { get; } =
+    public TaskCompletionSource<ClusterChangeStatus> Completion { get; } =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public void Set(GroupStatus status) => Completion.TrySetResult(status);
+    public void Set(ClusterChangeStatus status) => Completion.TrySetResult(status);
 
     public void End(RequestEnd end) =>
         Set(
             end switch
             {
-                RequestEnd.Confirmed => GroupStatus.Done,
-                RequestEnd.NotLeader => GroupStatus.NotLeader,
-                RequestEnd.LeadershipLost => GroupStatus.LeadershipLost,
-                RequestEnd.Busy => GroupStatus.Busy,
-                RequestEnd.Rejected => GroupStatus.Rejected,
-                _ => throw new Foundation.InvariantException($"A change of the group does not end by {end}."),
+                RequestEnd.Confirmed => ClusterChangeStatus.Done,
+                RequestEnd.NotLeader => ClusterChangeStatus.NotLeader,
+                RequestEnd.LeadershipLost => ClusterChangeStatus.LeadershipLost,
+                RequestEnd.Busy => ClusterChangeStatus.Busy,
+                RequestEnd.Rejected => ClusterChangeStatus.Rejected,
+                _ => throw new Foundation.InvariantException($"A change of the Raft peers does not end by {end}."),
             }
         );
 }

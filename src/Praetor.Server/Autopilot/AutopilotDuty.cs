@@ -3,15 +3,15 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Pool;
-using Praetor.Server.Group;
 using Praetor.Server.Leadership;
+using Praetor.Server.RaftPeers;
 using Praetor.State;
 
 namespace Praetor.Server.Autopilot;
 
 /// <summary>
 /// Runs on the leader to monitor the Raft peers, promote new servers to voters and remove dead servers, following
-/// <see cref="AutopilotRules"/>. Only <see cref="GroupLoop"/> calls it, but any thread may read <see cref="Health"/>.
+/// <see cref="AutopilotRules"/>. Only <see cref="RaftPeersLoop"/> calls it, but any thread may read <see cref="Health"/>.
 /// </summary>
 internal sealed partial class AutopilotDuty(
     RaftNode raft,
@@ -29,13 +29,13 @@ internal sealed partial class AutopilotDuty(
     private static readonly TimeSpan HealthInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CleanupInterval = TimeSpan.FromSeconds(10);
 
-    private volatile GroupHealth? _health;
+    private volatile ClusterHealth? _health;
     private TimeSpan? _began;
     private TimeSpan _nextHealth;
     private TimeSpan _nextCleanup;
 
     /// <summary>The health of the Raft peers, or null if this server is not the leader.</summary>
-    public GroupHealth? Health => _health;
+    public ClusterHealth? Health => _health;
 
     /// <summary>The time of the next health check.</summary>
     public TimeSpan NextDue => _nextHealth;
@@ -45,7 +45,7 @@ internal sealed partial class AutopilotDuty(
 
     /// <summary>Runs the health check and the cleanup if they are due.</summary>
     public async ValueTask RoundAsync(
-        IReadOnlyList<GroupMember> members,
+        IReadOnlyList<GossipServer> members,
         TimeSpan now,
         CancellationToken cancellationToken
     )
@@ -110,7 +110,7 @@ internal sealed partial class AutopilotDuty(
     {
         LogChangesSuffrage(logger, server.Id, server.Address, server.Suffrage);
         var status = await raft.PutServerAsync(server, cancellationToken);
-        if (status != GroupStatus.Done)
+        if (status != ClusterChangeStatus.Done)
         {
             LogNotChanged(logger, server.Id, server.Address, status);
         }
@@ -134,7 +134,7 @@ internal sealed partial class AutopilotDuty(
 
         LogRemovesStale(logger, id, address);
         var status = await raft.RemoveServerAsync(id, cancellationToken);
-        if (status != GroupStatus.Done)
+        if (status != ClusterChangeStatus.Done)
         {
             LogNotChanged(logger, id, address, status);
         }
@@ -166,5 +166,5 @@ internal sealed partial class AutopilotDuty(
         Level = LogLevel.Warning,
         Message = "autopilot failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
     )]
-    private static partial void LogNotChanged(ILogger logger, ServerId id, string address, GroupStatus status);
+    private static partial void LogNotChanged(ILogger logger, ServerId id, string address, ClusterChangeStatus status);
 }

@@ -3,7 +3,7 @@ namespace Praetor.Server.Autopilot;
 /// <summary>Adds the leader task that writes autopilot's first configuration.</summary>
 internal static class AutopilotFeature
 {
-    /// <returns>Autopilot, which <c>GroupLoop</c> runs, and its source of Raft statistics.</returns>
+    /// <returns>Autopilot, which <c>RaftPeersLoop</c> runs, and its source of Raft statistics.</returns>
     public static (AutopilotDuty Autopilot, ProgressReader Progress) AddTo(ServerCore core)
     {
         new AutopilotDefaults(core.Store, core.Proposals, core.Settings, core.Logger<AutopilotDefaults>()).AddTo(

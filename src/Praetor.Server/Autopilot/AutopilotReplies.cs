@@ -11,7 +11,7 @@ internal static class AutopilotReplies
     private const int RaftVersion = 3;
 
     /// <summary>The reply of <c>Operator.ServerHealth</c>.</summary>
-    public static ServerHealthReply Health(GroupHealth health) =>
+    public static ServerHealthReply Health(ClusterHealth health) =>
         new()
         {
             Healthy = health.IsHealthy,
@@ -39,7 +39,7 @@ internal static class AutopilotReplies
     /// <summary>The reply of <c>Operator.AutopilotState</c>.</summary>
     /// <param name="health">Autopilot's health report.</param>
     /// <param name="state">Has the metadata of the nodes.</param>
-    public static AutopilotState State(GroupHealth health, StateView state) =>
+    public static AutopilotState State(ClusterHealth health, StateView state) =>
         new()
         {
             Healthy = health.IsHealthy,
@@ -52,7 +52,7 @@ internal static class AutopilotReplies
             Voters = [.. health.Servers.Where(static it => it.IsVoter).Select(static it => it.Server.Id.Value)],
         };
 
-    private static AutopilotServerState State(GroupHealth health, ServerHealth it, StateView state) =>
+    private static AutopilotServerState State(ClusterHealth health, ServerHealth it, StateView state) =>
         new()
         {
             Server = new AutopilotServer

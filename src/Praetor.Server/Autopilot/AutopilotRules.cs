@@ -2,7 +2,7 @@ using Praetor.Consensus;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Operations;
-using Praetor.Server.Group;
+using Praetor.Server.RaftPeers;
 
 namespace Praetor.Server.Autopilot;
 
@@ -18,7 +18,7 @@ internal sealed record AutopilotInput
     public required ServerId Leader { get; init; }
 
     /// <summary>The servers of the datacenter in the LAN pool.</summary>
-    public required IReadOnlyList<GroupMember> Members { get; init; }
+    public required IReadOnlyList<GossipServer> Members { get; init; }
 
     /// <summary>The servers that responded in this round, always including the leader.</summary>
     public required IReadOnlyDictionary<ServerId, RaftProgress> Progress { get; init; }
@@ -50,14 +50,14 @@ internal static class AutopilotRules
     /// <param name="before">
     /// The previous result, which says since when each server has been stable. Null in the first round.
     /// </param>
-    public static GroupHealth Health(AutopilotInput input, GroupHealth? before) =>
+    public static ClusterHealth Health(AutopilotInput input, ClusterHealth? before) =>
         new(input.Leader, [.. input.Group.Servers.Select(server => Health(input, server, before))]);
 
     /// <summary>
     /// Returns the servers to promote or demote. A non-voter is promoted once it has been healthy for the stabilization
     /// time. A read replica is demoted.
     /// </summary>
-    public static IReadOnlyList<RaftServer> Suffrages(AutopilotInput input, GroupHealth health)
+    public static IReadOnlyList<RaftServer> Suffrages(AutopilotInput input, ClusterHealth health)
     {
         // A new leader cannot have observed any server for the whole stabilization time, so it skips the wait. The
         // first servers of a new cluster therefore vote at once.
@@ -83,7 +83,7 @@ internal static class AutopilotRules
     /// of the voters are removed at once. No voter is removed if the healthy voters could not commit the change,
     /// because the cluster would ignore a returning server that it needs.
     /// </summary>
-    public static IReadOnlyList<ServerHealth> Dead(AutopilotInput input, GroupHealth health)
+    public static IReadOnlyList<ServerHealth> Dead(AutopilotInput input, ClusterHealth health)
     {
         if (!input.Config.CleanupDeadServers)
         {
@@ -109,7 +109,7 @@ internal static class AutopilotRules
             // After all servers restart, a Raft peer may respond before gossip knows it.
             : !input.Progress.ContainsKey(health.Server.Id);
 
-    private static ServerHealth Health(AutopilotInput input, RaftServer server, GroupHealth? before)
+    private static ServerHealth Health(AutopilotInput input, RaftServer server, ClusterHealth? before)
     {
         var last = before?.Servers.FirstOrDefault(it => it.Server.Id == server.Id);
         var responded = input.Progress.TryGetValue(server.Id, out var progress);
@@ -143,6 +143,6 @@ internal static class AutopilotRules
     /// <summary>
     /// Finds the member with the server's ID. Prefers an alive member, and then the member at the server's address.
     /// </summary>
-    private static GroupMember? MemberOf(IReadOnlyList<GroupMember> members, RaftServer server) =>
+    private static GossipServer? MemberOf(IReadOnlyList<GossipServer> members, RaftServer server) =>
         members.Where(it => it.Id == server.Id).MaxBy(it => (it.IsAlive, it.Address == server.Address));
 }

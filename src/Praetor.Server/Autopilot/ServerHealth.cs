@@ -2,7 +2,7 @@ using Praetor.Consensus;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
-using Praetor.Server.Group;
+using Praetor.Server.RaftPeers;
 
 namespace Praetor.Server.Autopilot;
 
@@ -38,7 +38,7 @@ internal sealed record ServerHealth
     public required RaftServer Server { get; init; }
 
     /// <summary>The server in the LAN pool; null if gossip does not know it.</summary>
-    public required GroupMember? Member { get; init; }
+    public required GossipServer? Member { get; init; }
 
     /// <summary>The replication progress that the server last reported.</summary>
     public required RaftProgress Progress { get; init; }
@@ -58,7 +58,7 @@ internal sealed record ServerHealth
 /// <summary>The health of the Raft peers at one point in time.</summary>
 /// <param name="Leader">The leader that made this report.</param>
 /// <param name="Servers">The servers, in the order of the Raft configuration.</param>
-internal sealed record GroupHealth(ServerId Leader, IReadOnlyList<ServerHealth> Servers)
+internal sealed record ClusterHealth(ServerId Leader, IReadOnlyList<ServerHealth> Servers)
 {
     public bool IsHealthy => Servers.All(static it => it.IsHealthy);
 

@@ -250,9 +250,9 @@ internal sealed class SnapshotHandlers(
         return true;
     }
 
-    private async ValueTask<RpcError?> FinishAsync(GroupStatus status, SnapshotMeta meta, Authorizer author)
+    private async ValueTask<RpcError?> FinishAsync(ClusterChangeStatus status, SnapshotMeta meta, Authorizer author)
     {
-        if (status == GroupStatus.Done)
+        if (status == ClusterChangeStatus.Done)
         {
             await notes.RestoredAsync(meta.Id, author);
             await restored();
@@ -261,8 +261,8 @@ internal sealed class SnapshotHandlers(
 
         return status switch
         {
-            GroupStatus.NotLeader => RpcError.NoLeader,
-            GroupStatus.Stopped => RpcError.RaftStopped,
+            ClusterChangeStatus.NotLeader => RpcError.NoLeader,
+            ClusterChangeStatus.Stopped => RpcError.RaftStopped,
             _ => new RpcError(RpcErrorCode.Internal, $"Raft error when restoring snapshot: {status}"),
         };
     }

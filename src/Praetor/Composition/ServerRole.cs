@@ -41,7 +41,7 @@ using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.Server;
 using Praetor.Server.AutoConfig;
-using Praetor.Server.Group;
+using Praetor.Server.RaftPeers;
 using Praetor.Server.Requests;
 using Praetor.ServerCalls;
 using Praetor.ServerCalls.Readers;

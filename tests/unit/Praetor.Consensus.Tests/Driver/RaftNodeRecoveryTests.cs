@@ -359,7 +359,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
                 if (joining is not null)
                 {
-                    Assert.Equal(GroupStatus.Done, await node.PutServerAsync(joining, CancellationToken.None));
+                    Assert.Equal(ClusterChangeStatus.Done, await node.PutServerAsync(joining, CancellationToken.None));
                 }
 
                 foreach (var command in commands)

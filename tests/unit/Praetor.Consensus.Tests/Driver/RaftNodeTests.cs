@@ -436,7 +436,7 @@ public sealed class RaftNodeTests
             {
                 using (upload)
                 {
-                    Assert.Equal(GroupStatus.Stopped, await stopped!.RestoreAsync(upload!, new LogIndex(1))); // Set above.
+                    Assert.Equal(ClusterChangeStatus.Stopped, await stopped!.RestoreAsync(upload!, new LogIndex(1))); // Set above.
                 }
             }
         );

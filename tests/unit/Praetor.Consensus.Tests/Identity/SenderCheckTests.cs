@@ -97,12 +97,12 @@ public sealed class SenderCheckTests
     public void ID_may_be_created_only_while_every_peer_supports_one_and_has_none()
     {
         var self = CreateSelf("");
-        var group = new ServerConfiguration([.. CheckedServer.Group.Servers.Take(2)]);
+        var group = new ServerConfiguration([.. CheckedServer.RaftPeers.Servers.Take(2)]);
         var remembering = new CheckedServer("b", "b:8300", "1");
 
         CountsReply(self, new CheckedServer("b", "b:8300").Codec);
         Assert.True(self.Senders.AreAllWithoutId(group));
-        Assert.False(self.Senders.AreAllWithoutId(CheckedServer.Group));
+        Assert.False(self.Senders.AreAllWithoutId(CheckedServer.RaftPeers));
 
         CountsReply(self, new MessageCodec(Peer, "b:8300"));
         Assert.False(self.Senders.AreAllWithoutId(group));
@@ -125,7 +125,7 @@ public sealed class SenderCheckTests
         if (kind == "snapshot")
         {
             sender.WriteSnapshotHead(SnapshotMark.None, new SnapshotSend(to, term), size: 0, bytes);
-            return Passes(() => self.Codec.ReadSnapshotHead(bytes.WrittenSpan[1..], CheckedServer.Group));
+            return Passes(() => self.Codec.ReadSnapshotHead(bytes.WrittenSpan[1..], CheckedServer.RaftPeers));
         }
 
         RaftMessage request = kind switch
@@ -142,7 +142,7 @@ public sealed class SenderCheckTests
         };
         sender.WriteRequest(request, bytes);
         return Passes(() =>
-            self.Codec.ReadRequest((RaftRpc)bytes.WrittenSpan[0], bytes.WrittenSpan[1..], CheckedServer.Group, term)
+            self.Codec.ReadRequest((RaftRpc)bytes.WrittenSpan[0], bytes.WrittenSpan[1..], CheckedServer.RaftPeers, term)
         );
     }
 
@@ -155,7 +155,7 @@ public sealed class SenderCheckTests
             new RaftMessage.HeartbeatReply(Peer, Self, new(1)) { IsSuccess = true, Round = 1 },
             bytes
         );
-        return Passes(() => self.Codec.ReadReply(request, bytes.WrittenSpan, CheckedServer.Group, out _));
+        return Passes(() => self.Codec.ReadReply(request, bytes.WrittenSpan, CheckedServer.RaftPeers, out _));
     }
 
     private static bool Passes(Action read)

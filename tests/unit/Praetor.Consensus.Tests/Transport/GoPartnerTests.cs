@@ -53,7 +53,7 @@ public sealed class GoPartnerTests
         );
 
         var id = new ServerId(peer.State().GetProperty("id").GetString()!);
-        Assert.Equal(GroupStatus.Done, await first.Node.TransferLeadershipAsync(id, CancellationToken.None));
+        Assert.Equal(ClusterChangeStatus.Done, await first.Node.TransferLeadershipAsync(id, CancellationToken.None));
         await UntilAsync(peer, "role", "Leader");
 
         var snapshot = new byte[3_000_000];
@@ -92,7 +92,7 @@ public sealed class GoPartnerTests
             new RaftServer(id, peer.Address, Suffrage.NonVoter),
             CancellationToken.None
         );
-        Assert.Equal(GroupStatus.Done, added);
+        Assert.Equal(ClusterChangeStatus.Done, added);
         await leader.Node.ProposeAsync(new byte[] { 0, 0xdd }, LogEntryType.Command, CancellationToken.None);
         await TcpClusterTests.UntilAsync(
             () => peer.Entries(1).Contains("00dd", StringComparison.Ordinal),
@@ -100,7 +100,7 @@ public sealed class GoPartnerTests
         );
         Assert.Equal(1, peer.State().GetProperty("snapshotsInstalled").GetInt32());
         Assert.Equal(
-            GroupStatus.Done,
+            ClusterChangeStatus.Done,
             await leader.Node.PutServerAsync(new RaftServer(id, peer.Address, Suffrage.Voter), CancellationToken.None)
         );
     }

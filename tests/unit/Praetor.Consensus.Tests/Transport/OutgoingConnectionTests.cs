@@ -62,7 +62,7 @@ public sealed class OutgoingConnectionTests : IRaftDialer
             {
                 Previous = default,
                 PreviousTerm = default,
-                Entries = [ConfigurationCodec.FirstEntry(CheckedServer.Group)],
+                Entries = [ConfigurationCodec.FirstEntry(CheckedServer.RaftPeers)],
                 LeaderCommit = default,
             }
         );
@@ -85,7 +85,7 @@ public sealed class OutgoingConnectionTests : IRaftDialer
             {
                 Peer = Heartbeat.To,
                 Address = "b:8300",
-                Group = static () => CheckedServer.Group,
+                Group = static () => CheckedServer.RaftPeers,
                 Dialer = this,
                 Codec = _codec,
                 ReceiveAsync = replies.WriteAsync,

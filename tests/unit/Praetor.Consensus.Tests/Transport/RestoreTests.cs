@@ -30,7 +30,7 @@ public sealed class RestoreTests
             await upload.State.WriteAsync(bytes);
             await using var written = upload.OpenWritten();
             Assert.Equal(saved.Size, written.Length);
-            Assert.Equal(GroupStatus.Done, await leader.Node.RestoreAsync(upload, saved.Index));
+            Assert.Equal(ClusterChangeStatus.Done, await leader.Node.RestoreAsync(upload, saved.Index));
         }
 
         Assert.True(leader.Node.View.LastLog > before);
@@ -58,7 +58,7 @@ public sealed class RestoreTests
             await state.CopyToAsync(upload.State);
         }
 
-        Assert.Equal(GroupStatus.Done, await leader.Node.RestoreAsync(upload, new LogIndex(5000)));
+        Assert.Equal(ClusterChangeStatus.Done, await leader.Node.RestoreAsync(upload, new LogIndex(5000)));
         Assert.Equal(5002UL, leader.Node.View.LastLog.Value);
     }
 
@@ -70,7 +70,7 @@ public sealed class RestoreTests
         await WriteAsync(leader, "a");
         var follower = cluster.Members.First(member => member != leader);
         using var upload = follower.Node.BeginRestore();
-        Assert.Equal(GroupStatus.NotLeader, await follower.Node.RestoreAsync(upload, default));
+        Assert.Equal(ClusterChangeStatus.NotLeader, await follower.Node.RestoreAsync(upload, default));
         await WriteAsync(leader, "b");
         await TcpClusterTests.UntilAsync(() => follower.Machine.Commands.Count() == 2, () => $"{follower.Node.View}");
     }

@@ -106,26 +106,26 @@ public sealed class TcpClusterTests
         await using var fourth = new TcpMember("s4", "127.0.13.1:18324", new MemoryDisk(), NullLoggerFactory.Instance);
         await fourth.StartAsync();
         var reader = fourth.Server with { Suffrage = Suffrage.NonVoter };
-        Assert.Equal(GroupStatus.Done, await leader.Node.PutServerAsync(reader, CancellationToken.None));
-        Assert.Equal(GroupStatus.Rejected, await leader.Node.PutServerAsync(reader, CancellationToken.None));
+        Assert.Equal(ClusterChangeStatus.Done, await leader.Node.PutServerAsync(reader, CancellationToken.None));
+        Assert.Equal(ClusterChangeStatus.Rejected, await leader.Node.PutServerAsync(reader, CancellationToken.None));
         Assert.Equal(
-            GroupStatus.Rejected,
+            ClusterChangeStatus.Rejected,
             await leader.Node.TransferLeadershipAsync(reader.Id, CancellationToken.None)
         );
         await UntilAsync(() => fourth.Node.Applied >= leader.Node.Applied, () => $"{fourth.Node.View}");
         Assert.Equal(10, fourth.Machine.Commands.Count());
 
-        Assert.Equal(GroupStatus.Done, await leader.Node.PutServerAsync(fourth.Server, CancellationToken.None));
+        Assert.Equal(ClusterChangeStatus.Done, await leader.Node.PutServerAsync(fourth.Server, CancellationToken.None));
         Assert.Equal(
-            GroupStatus.Done,
+            ClusterChangeStatus.Done,
             await leader.Node.TransferLeadershipAsync(fourth.Server.Id, CancellationToken.None)
         );
         await UntilAsync(() => fourth.Node.ServesNewest, () => $"{fourth.Node.View}");
         Assert.Equal(
-            GroupStatus.NotLeader,
+            ClusterChangeStatus.NotLeader,
             await leader.Node.RemoveServerAsync(fourth.Server.Id, CancellationToken.None)
         );
-        Assert.Equal(GroupStatus.Done, await fourth.Node.RemoveServerAsync(leader.Server.Id, CancellationToken.None));
+        Assert.Equal(ClusterChangeStatus.Done, await fourth.Node.RemoveServerAsync(leader.Server.Id, CancellationToken.None));
         Assert.Equal(3, fourth.Node.View.Configuration.VoterCount);
         Assert.True((await fourth.Node.ReadIndexAsync(CancellationToken.None)).IsConfirmed);
     }
@@ -182,7 +182,7 @@ internal sealed class TcpCluster(IReadOnlyList<TcpMember> members) : IAsyncDispo
         var configuration = new ServerConfiguration([.. members.Select(member => member.Server)]);
         foreach (var member in members)
         {
-            Assert.Equal(GroupStatus.Done, await member.Node.BootstrapAsync(configuration, CancellationToken.None));
+            Assert.Equal(ClusterChangeStatus.Done, await member.Node.BootstrapAsync(configuration, CancellationToken.None));
         }
 
         return new TcpCluster(members);

@@ -6,7 +6,7 @@ using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Server.Autopilot;
-using Praetor.Server.Group;
+using Praetor.Server.RaftPeers;
 using Xunit;
 
 namespace Praetor.Server.Tests.Autopilot;
@@ -211,7 +211,7 @@ public sealed class AutopilotRulesTests
 
     private static ServerId Id(int number) => new($"id-{number}");
 
-    private static GroupMember Member(int number, MemberStatus status = MemberStatus.Alive, bool isReplica = false)
+    private static GossipServer Member(int number, MemberStatus status = MemberStatus.Alive, bool isReplica = false)
     {
         var tags = new SortedList<string, string>
         {
@@ -222,7 +222,7 @@ public sealed class AutopilotRulesTests
             ["read_replica"] = isReplica ? "1" : "",
         };
         // These are a server's tags.
-        return new GroupMember(
+        return new GossipServer(
             ServerMember.From($"s{number}", IPAddress.Parse($"10.0.0.{number}"), tags)!,
             status,
             "1.16.4"

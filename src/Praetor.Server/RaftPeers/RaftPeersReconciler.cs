@@ -6,20 +6,20 @@ using Praetor.Foundation.Loops;
 using Praetor.Server.Requests;
 using Praetor.Server.Versions;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
-/// Keeps the Raft peers in sync with gossip by applying a <see cref="GroupPlan"/> on the leader. It reconciles a server
-/// after a change, with retries, and all servers once a minute. Only <see cref="GroupLoop"/> calls it.
+/// Keeps the Raft peers in sync with gossip by applying a <see cref="RaftPeersPlan"/> on the leader. It reconciles a server
+/// after a change, with retries, and all servers once a minute. Only <see cref="RaftPeersLoop"/> calls it.
 /// </summary>
-internal sealed partial class GroupReconciler(
+internal sealed partial class RaftPeersReconciler(
     RaftNode raft,
     ServerId local,
     NewcomerCheck newcomers,
     ServerDirectory directory,
     VersionChanges versions,
     Random random,
-    ILogger<GroupReconciler> logger
+    ILogger<RaftPeersReconciler> logger
 )
 {
     // The same interval as in Consul. It gives an operator time to remove a running server (`operator raft
@@ -29,7 +29,7 @@ internal sealed partial class GroupReconciler(
     // The retry delays after a failed change.
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
-    private IReadOnlyList<GroupMember> _compared = [];
+    private IReadOnlyList<GossipServer> _compared = [];
     private TimeSpan _next;
     private TimeSpan? _retryAt;
     private int _failures;
@@ -51,7 +51,7 @@ internal sealed partial class GroupReconciler(
     /// <param name="now">The time.</param>
     /// <param name="cancellationToken">Cancelled when the term ends.</param>
     public async ValueTask RoundAsync(
-        IReadOnlyList<GroupMember> members,
+        IReadOnlyList<GossipServer> members,
         TimeSpan now,
         CancellationToken cancellationToken
     )
@@ -71,7 +71,7 @@ internal sealed partial class GroupReconciler(
 
         // A change of one member may end its conflict with another, such as a replacement at the same address.
         var changed = members.Except(_compared).ToList();
-        IReadOnlyList<GroupMember> due =
+        IReadOnlyList<GossipServer> due =
         [
             .. members.Where(it => changed.Exists(other => other.Address == it.Address || other.Id == it.Id)),
         ];
@@ -88,7 +88,7 @@ internal sealed partial class GroupReconciler(
 
         LogOtherClusters(due);
 
-        var plan = GroupPlan.Of(raft.View.Configuration, members, due, local);
+        var plan = RaftPeersPlan.Of(raft.View.Configuration, members, due, local);
         foreach (var conflict in plan.Conflicts)
         {
             LogConflict(logger, conflict);
@@ -113,7 +113,7 @@ internal sealed partial class GroupReconciler(
         }
     }
 
-    private void LogOtherClusters(IReadOnlyList<GroupMember> due)
+    private void LogOtherClusters(IReadOnlyList<GossipServer> due)
     {
         foreach (
             var (server, _) in directory.Own().Where(it => it.IsAlive && due.Any(member => member.Server == it.Server))
@@ -130,8 +130,8 @@ internal sealed partial class GroupReconciler(
     /// False if a change must be retried. An unresponsive server does not block the changes for other servers.
     /// </returns>
     private async ValueTask<bool> TryChangeAsync(
-        IReadOnlyList<GroupChange> changes,
-        IReadOnlyList<GroupMember> members,
+        IReadOnlyList<RaftPeerChange> changes,
+        IReadOnlyList<GossipServer> members,
         CancellationToken cancellationToken
     )
     {
@@ -152,15 +152,15 @@ internal sealed partial class GroupReconciler(
     }
 
     /// <summary>Returns the server that a change adds. Returns null if the change concerns an existing peer.</summary>
-    private GroupMember? NewcomerOf(GroupChange change, IReadOnlyList<GroupMember> members) =>
+    private GossipServer? NewcomerOf(RaftPeerChange change, IReadOnlyList<GossipServer> members) =>
         change.IsRemoval || raft.View.Configuration.Find(change.Server.Id) is not null
             ? null
             : members.First(it => it.IsAlive && it.Id == change.Server.Id);
 
     /// <returns>False if the admission must be retried.</returns>
     private async ValueTask<bool> TryAdmitAsync(
-        GroupMember newcomer,
-        GroupChange change,
+        GossipServer newcomer,
+        RaftPeerChange change,
         CancellationToken cancellationToken
     )
     {
@@ -175,7 +175,7 @@ internal sealed partial class GroupReconciler(
     }
 
     /// <summary>Decides and records whether a server may become a peer. Returns null if it does not respond.</summary>
-    private async ValueTask<PeerAdmission?> EvaluateAsync(GroupMember newcomer, CancellationToken cancellationToken)
+    private async ValueTask<PeerAdmission?> EvaluateAsync(GossipServer newcomer, CancellationToken cancellationToken)
     {
         var server = newcomer.Server;
         if (!(await newcomers.FindOtherClusterAsync(server, cancellationToken)).TryGet(out var others, out var error))
@@ -198,7 +198,7 @@ internal sealed partial class GroupReconciler(
         return admission;
     }
 
-    private async ValueTask<bool> TryChangeAsync(GroupChange change, CancellationToken cancellationToken)
+    private async ValueTask<bool> TryChangeAsync(RaftPeerChange change, CancellationToken cancellationToken)
     {
         var (id, address, _) = change.Server;
         if (change.IsRemoval)
@@ -213,12 +213,12 @@ internal sealed partial class GroupReconciler(
         var status = change.IsRemoval
             ? await raft.RemoveServerAsync(id, cancellationToken)
             : await raft.PutServerAsync(change.Server, cancellationToken);
-        if (status != GroupStatus.Done)
+        if (status != ClusterChangeStatus.Done)
         {
             LogNotChanged(logger, id, address, status);
         }
 
-        return status == GroupStatus.Done;
+        return status == ClusterChangeStatus.Done;
     }
 
     [LoggerMessage(
@@ -249,7 +249,7 @@ internal sealed partial class GroupReconciler(
         Level = LogLevel.Warning,
         Message = "failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
     )]
-    private static partial void LogNotChanged(ILogger logger, ServerId id, string address, GroupStatus status);
+    private static partial void LogNotChanged(ILogger logger, ServerId id, string address, ClusterChangeStatus status);
 
     [LoggerMessage(
         EventId = 5415,

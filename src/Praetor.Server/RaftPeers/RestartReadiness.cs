@@ -4,7 +4,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
 /// After a restart, reports no leader to the server's own agent until the server is a voter again. The readiness probe

@@ -2,12 +2,12 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
-using Praetor.Server.Group;
+using Praetor.Server.RaftPeers;
 using Praetor.ServerCalls;
 using Praetor.TestKit.Clocks;
 using Xunit;
 
-namespace Praetor.Server.Tests.Group;
+namespace Praetor.Server.Tests.RaftPeers;
 
 public sealed class RestartReadinessTests
 {

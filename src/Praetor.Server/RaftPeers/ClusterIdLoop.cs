@@ -5,7 +5,7 @@ using Praetor.Model.Operations;
 using Praetor.Server.Requests;
 using Praetor.ServerCalls;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
 /// Saves the Raft cluster ID and announces it in gossip. It then helps Raft to recognize a leader that runs Consul or

@@ -7,7 +7,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
 /// Bootstraps the Raft cluster of a new datacenter once <see cref="ServerSettings.BootstrapExpect"/> servers have found
@@ -26,14 +26,14 @@ namespace Praetor.Server.Group;
 /// <item>Otherwise write the initial configuration. Each server writes the same one independently.</item>
 /// </list>
 /// </remarks>
-internal sealed partial class GroupBootstrap(
+internal sealed partial class ClusterBootstrap(
     RaftNode raft,
     ServerId local,
     GossipPool lan,
     IRemoteServers remote,
     ServerSettings settings,
     TimeProvider time,
-    ILogger<GroupBootstrap> logger
+    ILogger<ClusterBootstrap> logger
 )
 {
     // Polling cannot miss an event, and it runs only until the cluster exists.
@@ -82,7 +82,7 @@ internal sealed partial class GroupBootstrap(
 
         // The leader usually adds a server before that server has queried the Raft peers.
         var leader = raft.View.Leader?.Id;
-        var members = GroupMember.From(lan.View.Members, settings.Datacenter);
+        var members = GossipServer.From(lan.View.Members, settings.Datacenter);
         LogAddedToGroup(logger, members.FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
     }
 
@@ -99,7 +99,7 @@ internal sealed partial class GroupBootstrap(
     private bool HasLog => raft.View.LastLog > default(LogIndex);
 
     private BootstrapStep Next() =>
-        BootstrapStep.Next(GroupMember.From(lan.View.Members, settings.Datacenter), local, settings.BootstrapExpect);
+        BootstrapStep.Next(GossipServer.From(lan.View.Members, settings.Datacenter), local, settings.BootstrapExpect);
 
     /// <summary>Bootstraps the cluster unless it exists. Returns true if this server has nothing more to do.</summary>
     private async ValueTask<bool> TryFoundAsync(BootstrapStep.QueryServers send, CancellationToken stopping)
@@ -107,7 +107,7 @@ internal sealed partial class GroupBootstrap(
         var responses = await Task.WhenAll(
             send.Servers.Where(it => it.Id != local).Select(it => RequestAsync(it, stopping).AsTask())
         );
-        if (Array.Find(responses, static it => it.HasGroup) is { Member: { } member })
+        if (Array.Find(responses, static it => it.HasCluster) is { Member: { } member })
         {
             LogGroupExists(logger, member.Name);
             return true;
@@ -122,16 +122,16 @@ internal sealed partial class GroupBootstrap(
 
         LogBootstraps(logger, string.Join(',', send.Servers.Select(static it => it.Address)));
         var status = await raft.BootstrapAsync(send.Configuration, stopping);
-        if (status != GroupStatus.Done)
+        if (status != ClusterChangeStatus.Done)
         {
             LogNotBootstrapped(logger, status);
         }
 
-        return status == GroupStatus.Done;
+        return status == ClusterChangeStatus.Done;
     }
 
     /// <summary>Asks a server for its Raft peers, and retries after errors.</summary>
-    private async ValueTask<PeersResponse> RequestAsync(GroupMember member, CancellationToken stopping)
+    private async ValueTask<PeersResponse> RequestAsync(GossipServer member, CancellationToken stopping)
     {
         var request = new DCSpecificRequest { Datacenter = settings.Datacenter, AllowStale = true };
         for (var attempt = 1; ; attempt++)
@@ -139,13 +139,13 @@ internal sealed partial class GroupBootstrap(
             var result = await remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, stopping);
             if (result.TryGet(out var peers, out var error))
             {
-                return new PeersResponse(member, IsKnown: true, HasGroup: peers is { Count: > 0 });
+                return new PeersResponse(member, IsKnown: true, HasCluster: peers is { Count: > 0 });
             }
 
             if (attempt == AttemptsMax || HasLog)
             {
                 LogGaveUp(logger, member.Name, error.Text);
-                return new PeersResponse(member, IsKnown: false, HasGroup: false);
+                return new PeersResponse(member, IsKnown: false, HasCluster: false);
             }
 
             var pause = Retries.After(attempt);
@@ -157,7 +157,7 @@ internal sealed partial class GroupBootstrap(
     private static bool IsSame(BootstrapStep.QueryServers before, BootstrapStep now) =>
         now is BootstrapStep.QueryServers query && query.Configuration.Equals(before.Configuration);
 
-    private sealed record PeersResponse(GroupMember Member, bool IsKnown, bool HasGroup);
+    private sealed record PeersResponse(GossipServer Member, bool IsKnown, bool HasCluster);
 
     [LoggerMessage(EventId = 5401, Level = LogLevel.Information, Message = "Raft data found, disabling bootstrap mode")]
     private static partial void LogHasLog(ILogger logger);
@@ -187,7 +187,7 @@ internal sealed partial class GroupBootstrap(
     private static partial void LogBootstraps(ILogger logger, string addresses);
 
     [LoggerMessage(EventId = 5405, Level = LogLevel.Warning, Message = "Failed to bootstrap cluster: status={Status}")]
-    private static partial void LogNotBootstrapped(ILogger logger, GroupStatus status);
+    private static partial void LogNotBootstrapped(ILogger logger, ClusterChangeStatus status);
 
     [LoggerMessage(
         EventId = 5406,

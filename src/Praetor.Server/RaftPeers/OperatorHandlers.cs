@@ -9,7 +9,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
 /// Handles the <c>Operator.*</c> methods for Raft and autopilot, which require <c>operator</c> permissions.
@@ -206,21 +206,21 @@ internal sealed class OperatorHandlers(
     private static RpcError? AuthorizeWrite(Caller caller) =>
         caller.Permissions.Require(AclResource.Operator, AclAccess.Write);
 
-    private static RpcResult<EmptyReply> Reply(GroupStatus status) =>
+    private static RpcResult<EmptyReply> Reply(ClusterChangeStatus status) =>
         status switch
         {
-            GroupStatus.Done => new EmptyReply(),
-            GroupStatus.NotLeader => RpcError.NoLeader,
-            GroupStatus.LeadershipLost => new RpcError(
+            ClusterChangeStatus.Done => new EmptyReply(),
+            ClusterChangeStatus.NotLeader => RpcError.NoLeader,
+            ClusterChangeStatus.LeadershipLost => new RpcError(
                 RpcErrorCode.Interrupted,
                 "leadership lost while committing the configuration"
             ),
-            GroupStatus.Busy => new RpcError(
+            ClusterChangeStatus.Busy => new RpcError(
                 RpcErrorCode.Conflict,
                 "another Raft configuration change or leadership transfer is not finished yet, try again"
             ),
-            GroupStatus.Rejected => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
-            GroupStatus.Stopped => RpcError.RaftStopped,
+            ClusterChangeStatus.Rejected => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
+            ClusterChangeStatus.Stopped => RpcError.RaftStopped,
             _ => throw new Foundation.InvariantException($"Unknown status {status}."),
         };
 }

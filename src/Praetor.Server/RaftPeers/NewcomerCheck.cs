@@ -5,7 +5,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
 /// Finds out whether a server that is not a Raft peer has the log of another cluster. As a peer, it would lose that log,

@@ -2,9 +2,9 @@ using Praetor.Server.Tests.Running;
 using Praetor.TestKit.Metrics;
 using Xunit;
 
-namespace Praetor.Server.Tests.Group;
+namespace Praetor.Server.Tests.RaftPeers;
 
-public sealed class GroupMetricsTests
+public sealed class MemberMetricsTests
 {
     /// <summary>Bug: a server with a statsd sink crashed if it needed more than a second to load its log.</summary>
     [Fact]

@@ -1,12 +1,12 @@
 using Praetor.Server.Tests.Running;
 using Xunit;
 
-namespace Praetor.Server.Tests.Group;
+namespace Praetor.Server.Tests.RaftPeers;
 
 /// <summary>
 /// Goal: servers that expect each other found one cluster. Method: whole servers, connected in memory.
 /// </summary>
-public sealed class GroupBootstrapTests
+public sealed class ClusterBootstrapTests
 {
     [Fact]
     public async Task Three_servers_that_expect_three_bootstrap_one_cluster()

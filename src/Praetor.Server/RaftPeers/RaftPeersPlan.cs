@@ -1,13 +1,13 @@
 using Praetor.Consensus;
 using Praetor.Gossip.Serf;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>A change to one server in the Raft configuration.</summary>
 /// <param name="Server">The desired entry, or the current entry for a removal.</param>
 /// <param name="IsRemoval">Whether the server is removed.</param>
 /// <param name="Reason">The reason for the log message.</param>
-internal sealed record GroupChange(RaftServer Server, bool IsRemoval, string Reason);
+internal sealed record RaftPeerChange(RaftServer Server, bool IsRemoval, string Reason);
 
 /// <summary>
 /// The changes that make the Raft configuration agree with gossip. Pure. The plan neither removes failed servers nor
@@ -17,22 +17,22 @@ internal sealed record GroupChange(RaftServer Server, bool IsRemoval, string Rea
 /// <param name="Conflicts">
 /// Describes conflicting servers, which stay unchanged until an operator resolves the conflict.
 /// </param>
-internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyList<string> Conflicts)
+internal sealed record RaftPeersPlan(IReadOnlyList<RaftPeerChange> Changes, IReadOnlyList<string> Conflicts)
 {
     /// <summary>Compares the Raft configuration with the gossip members.</summary>
     /// <param name="current">The configuration in force.</param>
-    /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.From"/>.</param>
+    /// <param name="members">The servers of the datacenter, from <see cref="GossipServer.From"/>.</param>
     /// <param name="due">The members to compare. The other members are used only to detect conflicts.</param>
     /// <param name="local">This server, the leader, which is never removed.</param>
-    public static GroupPlan Of(
+    public static RaftPeersPlan Of(
         ServerConfiguration current,
-        IReadOnlyList<GroupMember> members,
-        IReadOnlyList<GroupMember> due,
+        IReadOnlyList<GossipServer> members,
+        IReadOnlyList<GossipServer> due,
         ServerId local
     )
     {
         var alive = members.Where(static it => it.IsAlive).ToList();
-        var changes = new List<GroupChange>();
+        var changes = new List<RaftPeerChange>();
         var conflicts = new List<string>();
         foreach (var member in due.Where(static it => it.IsAlive))
         {
@@ -53,12 +53,12 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
             where !alive.Exists(it => it.Id == member.Id)
             let server = current.Find(member.Id)
             where server is not null
-            select new GroupChange(server, IsRemoval: true, $"{member.Name} left the cluster");
+            select new RaftPeerChange(server, IsRemoval: true, $"{member.Name} left the cluster");
         changes.AddRange(left.DistinctBy(static it => it.Server.Id));
-        return new GroupPlan(changes, conflicts);
+        return new RaftPeersPlan(changes, conflicts);
     }
 
-    private static string? Validate(GroupMember member, List<GroupMember> alive, ServerConfiguration current)
+    private static string? Validate(GossipServer member, List<GossipServer> alive, ServerConfiguration current)
     {
         if (alive.Find(it => it != member && it.Id == member.Id) is { } twin)
         {
@@ -80,9 +80,9 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
     }
 
     /// <summary>Returns the changes that one alive server needs in the Raft configuration, if any.</summary>
-    private static IEnumerable<GroupChange> ChangesFor(
-        GroupMember member,
-        List<GroupMember> alive,
+    private static IEnumerable<RaftPeerChange> ChangesFor(
+        GossipServer member,
+        List<GossipServer> alive,
         ServerConfiguration current,
         ServerId local
     )
@@ -104,17 +104,17 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
                 && !alive.Exists(it => it.Id == old.Id)
             )
             {
-                yield return new GroupChange(old, IsRemoval: true, $"replaced at its address by {member}");
+                yield return new RaftPeerChange(old, IsRemoval: true, $"replaced at its address by {member}");
             }
         }
 
         yield return known is null
-            ? new GroupChange(
+            ? new RaftPeerChange(
                 new RaftServer(member.Id, member.Address, Suffrage.NonVoter),
                 IsRemoval: false,
                 $"{member.Name} joined the cluster"
             )
-            : new GroupChange(
+            : new RaftPeerChange(
                 known with
                 {
                     Address = member.Address,

@@ -1,6 +1,6 @@
 using Praetor.Consensus;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>The next step of a server that waits to bootstrap a cluster with <c>bootstrap_expect</c>. Pure.</summary>
 internal abstract record BootstrapStep
@@ -20,7 +20,7 @@ internal abstract record BootstrapStep
     /// none has any.
     /// </summary>
     /// <param name="Servers">The servers, this one included, in the order of the configuration.</param>
-    internal sealed record QueryServers(IReadOnlyList<GroupMember> Servers) : BootstrapStep
+    internal sealed record QueryServers(IReadOnlyList<GossipServer> Servers) : BootstrapStep
     {
         /// <summary>
         /// The initial Raft configuration. Every bootstrapping server writes the same configuration as its first log
@@ -37,10 +37,10 @@ internal abstract record BootstrapStep
     }
 
     /// <summary>Chooses the next step, based on the servers that are alive.</summary>
-    /// <param name="members">The servers of the datacenter, from <see cref="GroupMember.From"/>.</param>
+    /// <param name="members">The servers of the datacenter, from <see cref="GossipServer.From"/>.</param>
     /// <param name="local">This server.</param>
     /// <param name="expect">How many voters this server expects (<c>bootstrap_expect</c>).</param>
-    public static BootstrapStep Next(IReadOnlyList<GroupMember> members, ServerId local, int expect)
+    public static BootstrapStep Next(IReadOnlyList<GossipServer> members, ServerId local, int expect)
     {
         var alive = members.Where(static it => it.IsAlive).ToList();
         // A server without bootstrap_expect (0) was started to join a cluster, so it is no conflict.

@@ -5,15 +5,15 @@ using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
 using Praetor.Server.Autopilot;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>Reports the numbers of members, the leadership and autopilot's health.</summary>
-internal sealed class GroupMetrics
+internal sealed class MemberMetrics
 {
     private readonly GossipPool _lan;
     private readonly KeyValuePair<string, object?> _datacenter;
 
-    public GroupMetrics(Meter meter, RaftNode raft, GossipPool lan, AutopilotDuty autopilot, string datacenter)
+    public MemberMetrics(Meter meter, RaftNode raft, GossipPool lan, AutopilotDuty autopilot, string datacenter)
     {
         (_lan, _datacenter) = (lan, KeyValuePair.Create<string, object?>("datacenter", datacenter));
         meter.CreateObservableGauge(

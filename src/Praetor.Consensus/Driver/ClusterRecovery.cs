@@ -10,7 +10,7 @@ namespace Praetor.Consensus.Driver;
 /// and a snapshot with the new configuration replaces the log. Appending the configuration would be unsafe. The
 /// remaining logs may differ in length, and entries with the same index and term must be identical.
 /// </summary>
-internal static class GroupRecovery
+internal static class ClusterRecovery
 {
     /// <summary>Also applies the log to the state machine. An interrupted recovery can be repeated.</summary>
     /// <exception cref="StorageException">The disk fails, or holds nothing to recover.</exception>

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
 using Xunit;
 
-namespace Praetor.Server.Tests.Group;
+namespace Praetor.Server.Tests.RaftPeers;
 
 public sealed class StaleReadTests
 {

@@ -1,7 +1,7 @@
 namespace Praetor.Consensus.Driver;
 
 /// <summary>The outcome of a membership change, a leadership transfer, a bootstrap or a restore.</summary>
-public enum GroupStatus
+public enum ClusterChangeStatus
 {
     /// <summary>
     /// The change is committed, the leader has stepped down for the transfer, or the bootstrap entry is in the log.

@@ -6,7 +6,7 @@ using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>Handles the <c>Status.*</c> methods for the leader and the Raft peers, which need no permissions.</summary>
 internal sealed class StatusHandlers(RaftNode raft, ServerId local, StateQuota quota)

@@ -1,14 +1,14 @@
 using Praetor.Server.Autopilot;
 using Praetor.Server.Versions;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
 /// Adds the status and operator methods, and the loops that bootstrap Raft and keep its peers up to date.
 /// </summary>
-internal static class GroupFeature
+internal static class RaftPeersFeature
 {
-    public static GroupLoop AddTo(
+    public static RaftPeersLoop AddTo(
         ServerCore core,
         AutopilotDuty autopilot,
         ProgressReader progress,
@@ -20,29 +20,29 @@ internal static class GroupFeature
             core.Methods
         );
 
-        var bootstrap = new GroupBootstrap(
+        var bootstrap = new ClusterBootstrap(
             core.Raft,
             core.LocalId,
             core.Seams.Lan,
             core.Seams.Remote,
             core.Settings,
             core.Time,
-            core.Logger<GroupBootstrap>()
+            core.Logger<ClusterBootstrap>()
         );
         core.Loops.Add(("bootstrap", bootstrap.RunAsync));
         var identity = new ClusterIdLoop(core.Raft, core.Directory, core.Seams, core.Logger<ClusterIdLoop>());
         core.Loops.Add(("raft cluster ID", identity.RunAsync));
 
-        var reconciler = new GroupReconciler(
+        var reconciler = new RaftPeersReconciler(
             core.Raft,
             core.LocalId,
             new NewcomerCheck(core.Raft, core.Seams.Remote, core.Settings, core.Time),
             core.Directory,
             versions,
             core.NewRandom(),
-            core.Logger<GroupReconciler>()
+            core.Logger<RaftPeersReconciler>()
         );
-        var loop = new GroupLoop(core.Seams.Lan, core.Raft.Identity, reconciler, autopilot, core.Settings, core.Time);
+        var loop = new RaftPeersLoop(core.Seams.Lan, core.Raft.Identity, reconciler, autopilot, core.Settings, core.Time);
         loop.AddTo(core.LeaderTasks);
         return loop;
     }

@@ -7,16 +7,16 @@ using Praetor.Gossip.Serf;
 using Praetor.Server.Autopilot;
 using Praetor.Server.Leadership;
 
-namespace Praetor.Server.Group;
+namespace Praetor.Server.RaftPeers;
 
 /// <summary>
 /// The leader task that changes the Raft configuration. It has its own loop because it calls other servers. It sleeps
 /// until the reconciler or autopilot is due, or until <see cref="Wake"/> is called.
 /// </summary>
-internal sealed class GroupLoop(
+internal sealed class RaftPeersLoop(
     GossipPool lan,
     RaftIdentity identity,
-    GroupReconciler reconciler,
+    RaftPeersReconciler reconciler,
     AutopilotDuty autopilot,
     ServerSettings settings,
     TimeProvider time
@@ -33,9 +33,9 @@ internal sealed class GroupLoop(
     );
 
     private ImmutableArray<SerfMember> _members = [];
-    private IReadOnlyList<GroupMember> _servers = [];
+    private IReadOnlyList<GossipServer> _servers = [];
 
-    public void AddTo(LeaderTasks tasks) => tasks.Add("raft group", RunAsync);
+    public void AddTo(LeaderTasks tasks) => tasks.Add("raft peers", RunAsync);
 
     /// <summary>Signals a membership change. Thread-safe and non-blocking.</summary>
     public void Wake() => _wake.Writer.TryWrite(true);
@@ -44,7 +44,7 @@ internal sealed class GroupLoop(
     {
         var started = time.GetTimestamp();
         using var timer = time.CreateTimer(
-            static state => ((GroupLoop)state!).Wake(), // The state is the next argument, this.
+            static state => ((RaftPeersLoop)state!).Wake(), // The state is the next argument, this.
             this,
             TimeSpan.Zero,
             Timeout.InfiniteTimeSpan
@@ -78,12 +78,12 @@ internal sealed class GroupLoop(
             : wait;
     }
 
-    private IReadOnlyList<GroupMember> Servers()
+    private IReadOnlyList<GossipServer> Servers()
     {
         var members = lan.View.Members;
         if (members != _members)
         {
-            (_members, _servers) = (members, GroupMember.From(members, settings.Datacenter));
+            (_members, _servers) = (members, GossipServer.From(members, settings.Datacenter));
         }
 
         // A server of another cluster counts as having left. It is never added, and it is removed if it is a peer.

@@ -2,10 +2,10 @@ using Praetor.Consensus;
 using Praetor.Server.Tests.Running;
 using Xunit;
 
-namespace Praetor.Server.Tests.Group;
+namespace Praetor.Server.Tests.RaftPeers;
 
 /// <summary>Goal: the Raft cluster follows gossip. Method: whole servers, connected in memory.</summary>
-public sealed class GroupReconcilerTests
+public sealed class RaftPeersReconcilerTests
 {
     [Fact]
     public async Task A_server_that_joins_is_added_and_one_that_leaves_is_removed()
@@ -102,10 +102,10 @@ public sealed class GroupReconcilerTests
     [Fact]
     public async Task Leader_stops_waiting_for_a_new_server_that_hangs()
     {
-        await using var group = new ServerGroup();
-        var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        await using var group = new ServerCluster();
+        var first = await group.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
         await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
-        var hung = new GroupServerOptions("b", 8402);
+        var hung = new ClusterServerOptions("b", 8402);
         group.HungAddress = hung.Address;
 
         group.AddSilent(hung);

@@ -2,13 +2,13 @@ using System.Net;
 using Praetor.Consensus;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
-using Praetor.Server.Group;
+using Praetor.Server.RaftPeers;
 using Xunit;
 
-namespace Praetor.Server.Tests.Group;
+namespace Praetor.Server.Tests.RaftPeers;
 
 /// <summary>Goal: the rules by which the Raft cluster follows gossip, one test a rule. "a" leads.</summary>
-public sealed class GroupPlanTests
+public sealed class RaftPeersPlanTests
 {
     private static readonly ServerConfiguration Group = new([Voter("a", 1), Voter("b", 2), Voter("c", 3)]);
 
@@ -62,8 +62,8 @@ public sealed class GroupPlanTests
     [Fact]
     public void Two_servers_with_the_same_ID_change_nothing_and_both_are_named()
     {
-        GroupMember[] members = [Member("a", 1), Member("x", 8, id: "new"), Member("y", 9, id: "new")];
-        var plan = GroupPlan.Of(Group, members, members, Id("a"));
+        GossipServer[] members = [Member("a", 1), Member("x", 8, id: "new"), Member("y", 9, id: "new")];
+        var plan = RaftPeersPlan.Of(Group, members, members, Id("a"));
 
         Assert.Empty(plan.Changes);
         Assert.Contains("Member 'x (new at 10.0.0.8:8300)' has conflicting node ID with member 'y", plan.Conflicts[0]);
@@ -72,16 +72,16 @@ public sealed class GroupPlanTests
     [Fact]
     public void Two_servers_with_bootstrap_are_not_joined()
     {
-        GroupMember[] members = [Member("a", 1, bootstrap: true), Member("d", 4, bootstrap: true)];
-        var plan = GroupPlan.Of(Group, members, members, Id("a"));
+        GossipServer[] members = [Member("a", 1, bootstrap: true), Member("d", 4, bootstrap: true)];
+        var plan = RaftPeersPlan.Of(Group, members, members, Id("a"));
 
         Assert.Empty(plan.Changes);
         Assert.StartsWith("Two nodes are in bootstrap mode.", Assert.Single(plan.Conflicts), StringComparison.Ordinal);
     }
 
-    private static IEnumerable<(RaftServer, bool)> Plan(params IReadOnlyList<GroupMember> members)
+    private static IEnumerable<(RaftServer, bool)> Plan(params IReadOnlyList<GossipServer> members)
     {
-        var plan = GroupPlan.Of(Group, members, members, Id("a"));
+        var plan = RaftPeersPlan.Of(Group, members, members, Id("a"));
         Assert.Empty(plan.Conflicts);
         return plan.Changes.Select(static it => (it.Server, it.IsRemoval));
     }
@@ -90,7 +90,7 @@ public sealed class GroupPlanTests
 
     private static RaftServer Voter(string id, int host) => new(Id(id), $"10.0.0.{host}:8300", Suffrage.Voter);
 
-    private static GroupMember Member(
+    private static GossipServer Member(
         string name,
         int host,
         MemberStatus status = MemberStatus.Alive,
@@ -110,6 +110,6 @@ public sealed class GroupPlanTests
             tags["bootstrap"] = "1";
         }
 
-        return new GroupMember(ServerMember.From(name, IPAddress.Parse($"10.0.0.{host}"), tags)!, status, "1.16.4"); // A server's tags.
+        return new GossipServer(ServerMember.From(name, IPAddress.Parse($"10.0.0.{host}"), tags)!, status, "1.16.4"); // A server's tags.
     }
 }
