@@ -1,7 +1,7 @@
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
-/// Work that waits for <see cref="Seats"/>. Each client has a queue, and the client that has used the least processor
+/// Work that waits for <see cref="ExecutionSlots"/>. Each client has a queue, and the client that has used the least processor
 /// time lately is served first. Not thread-safe.
 /// </summary>
 internal sealed class Backlog<TWork>

@@ -2,10 +2,10 @@ using System.Net;
 
 namespace Praetor.Foundation.Limits;
 
-/// <summary>Decides which seats and which memory a client of the <see cref="FairQueue"/> uses.</summary>
+/// <summary>Decides which slots and which memory a client of the <see cref="FairQueue"/> uses.</summary>
 public enum ClientLevel
 {
-    /// <summary>Each such client has its own seats, which are enough for all processors.</summary>
+    /// <summary>Each such client has its own slots, which are enough for all processors.</summary>
     Normal,
 
     /// <summary>

@@ -21,10 +21,10 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     public const int SmallWriteBytes = 4096;
 
     // Two of a client's requests may block their threads, for example at a hanging disk, without stopping the others.
-    private const int SpareSeats = 2;
+    private const int SpareSlots = 2;
 
-    private readonly Seats _anonymousSeats = new(Math.Max(1, processors / 4));
-    private readonly Seats _handshakeSeats = new(Math.Max(1, processors / 2));
+    private readonly ExecutionSlots _anonymousSlots = new(Math.Max(1, processors / 4));
+    private readonly ExecutionSlots _handshakeSlots = new(Math.Max(1, processors / 2));
 
     // A client is removed when it has been idle for a while, so connections and tokens bound the size.
 #pragma warning disable RS0030 // The simulations have no ports, and so no fair queue.
@@ -33,7 +33,7 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     /// <summary>The clients that have been active lately, in no particular order.</summary>
     public IEnumerable<QueueClient> Clients => _clients.Select(static it => it.Value);
 
-    /// <summary>How long a request may wait for a seat or for memory. May change at any time.</summary>
+    /// <summary>How long a request may wait for a slot or for memory. May change at any time.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -47,7 +47,7 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     /// </summary>
     public Action<string>? Recognize { get; init; }
 
-    /// <summary>Called for each request that had to wait for a seat, with the length of the wait.</summary>
+    /// <summary>Called for each request that had to wait for a slot, with the length of the wait.</summary>
     public Action<ClientLevel, TimeSpan>? Waited { get; set; }
 
     public MemoryPressure Pressure { get; } = new();
@@ -59,10 +59,10 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     internal TimeProvider Time => time;
 
     /// <summary>
-    /// The seats for the ordinary reads of all normal clients. With seats for each client, a thousand clients would put
+    /// The slots for the ordinary reads of all normal clients. With slots for each client, a thousand clients would put
     /// many seconds of work into the thread pool's queue, in front of every renewal.
     /// </summary>
-    internal Seats ReadSeats { get; } = new(processors + SpareSeats);
+    internal ExecutionSlots ReadSlots { get; } = new(processors + SpareSlots);
 
     /// <summary>A queue for the processors and the memory of this process.</summary>
     public static FairQueue OfProcess(
@@ -80,7 +80,7 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
         GetClient(Identify?.Invoke(token, address) ?? ClientId.OfAddress(address));
 
     public QueueClient GetClient(ClientId id) =>
-        _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.SeatsFor(key.Level)), this);
+        _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.ChooseSlots(key.Level)), this);
 
     /// <summary>Charges an address for a new connection or RPC stream.</summary>
     /// <returns>Null if there is no room. The caller then closes the connection.</returns>
@@ -112,11 +112,11 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     }
 
     /// <summary>
-    /// Runs a loop that works for many clients, and all tasks that it starts, in the seats of one further client.
+    /// Runs a loop that works for many clients, and all tasks that it starts, in the slots of one further client.
     /// </summary>
     public async Task RunLoopAsync(Func<CancellationToken, Task> loop, CancellationToken stopping)
     {
-        var client = new QueueClient(new ClientId(loop, ClientLevel.Normal), this, SeatsFor(ClientLevel.Normal));
+        var client = new QueueClient(new ClientId(loop, ClientLevel.Normal), this, ChooseSlots(ClientLevel.Normal));
         using var context = RequestContext.Enter(client, RequestKind.Stream);
         await loop(stopping);
     }
@@ -134,17 +134,17 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
             }
         }
 
-        ReadSeats.Reorder();
-        _anonymousSeats.Reorder();
-        _handshakeSeats.Reorder();
+        ReadSlots.Reorder();
+        _anonymousSlots.Reorder();
+        _handshakeSlots.Reorder();
     }
 #pragma warning restore RS0030
 
-    private Seats SeatsFor(ClientLevel level) =>
+    private ExecutionSlots ChooseSlots(ClientLevel level) =>
         level switch
         {
-            ClientLevel.Anonymous => _anonymousSeats,
-            ClientLevel.Handshake => _handshakeSeats,
-            _ => new Seats(processors + SpareSeats),
+            ClientLevel.Anonymous => _anonymousSlots,
+            ClientLevel.Handshake => _handshakeSlots,
+            _ => new ExecutionSlots(processors + SpareSlots),
         };
 }

@@ -9,7 +9,7 @@ public sealed class QueueClient
     private const int BusyOpenCount = 100;
 
     private readonly FairQueue _queue;
-    private readonly Seats _seats;
+    private readonly ExecutionSlots _slots;
     private long _processorTicks;
 
     // Guards the lists, which have an action for each open request that closes the request.
@@ -17,11 +17,11 @@ public sealed class QueueClient
     private readonly LinkedList<Action> _open = [];
     private readonly LinkedList<Action> _lockQueries = [];
 
-    internal QueueClient(ClientId id, FairQueue queue, Seats seats)
+    internal QueueClient(ClientId id, FairQueue queue, ExecutionSlots slots)
     {
         Id = id;
         _queue = queue;
-        _seats = seats;
+        _slots = slots;
     }
 
     /// <summary>
@@ -33,7 +33,7 @@ public sealed class QueueClient
 
     public bool IsAnonymous => Id.Level == ClientLevel.Anonymous;
 
-    /// <summary>How long the client has occupied seats lately. <see cref="FairQueue.Age"/> lets it decay.</summary>
+    /// <summary>How long the client has occupied slots lately. <see cref="FairQueue.Age"/> lets it decay.</summary>
     public TimeSpan ProcessorTime => new(Volatile.Read(ref _processorTicks));
 
     /// <summary>How many blocking queries, streams and other slow requests the client has open.</summary>
@@ -45,7 +45,7 @@ public sealed class QueueClient
     /// <summary>False if ACLs are enabled and the client has no token that the agent knows to be valid.</summary>
     public bool IsVerified => _queue.Identify is null || Id.Name is string;
 
-    /// <summary>Charges the <see cref="MemoryAccount"/> for a new request, before the request waits for a seat.</summary>
+    /// <summary>Charges the <see cref="MemoryAccount"/> for a new request, before the request waits for a slot.</summary>
     /// <returns>Null if there is no room. The rejection has then been counted.</returns>
     public MemoryLease? TryLease(RequestKind kind, long bytes = MemoryCosts.Request)
     {
@@ -67,7 +67,7 @@ public sealed class QueueClient
             Queue = _queue,
         };
 
-    /// <summary>Waits for a seat for a new request.</summary>
+    /// <summary>Waits for a slot for a new request.</summary>
     /// <returns>Why the request is rejected. If null, the caller must call <see cref="RunAsync"/> at once.</returns>
     public ValueTask<RejectionReason?> AdmitAsync(RequestKind kind)
     {
@@ -76,11 +76,11 @@ public sealed class QueueClient
             return new(Reject(RejectionReason.MemoryPressure));
         }
 
-        return kind == RequestKind.Exempt || GetSeats(kind).TryTake() ? default : WaitForSeatAsync(kind);
+        return kind == RequestKind.Exempt || GetSlots(kind).TryTake() ? default : WaitForSlotAsync(kind);
     }
 
     /// <summary>
-    /// Runs an admitted request. It gives up its seat whenever it awaits, and queues for a seat to continue.
+    /// Runs an admitted request. It gives up its slot whenever it awaits, and queues for a slot to continue.
     /// </summary>
     /// <param name="close">
     /// Aborts the request under memory pressure, from any thread; null if the request holds little.
@@ -94,7 +94,7 @@ public sealed class QueueClient
         kind switch
         {
             RequestKind.Exempt => handle(request),
-            RequestKind.SmallWrite => BeginInSeatAsync(kind, request, handle),
+            RequestKind.SmallWrite => BeginInSlotAsync(kind, request, handle),
             _ => RunInContextAsync(kind, request, handle, close),
         };
 
@@ -113,22 +113,22 @@ public sealed class QueueClient
 
     internal bool IsOverdue(long queuedAt) => _queue.Time.GetElapsedTime(queuedAt) > _queue.Timeout;
 
-    internal void Continue(RequestKind kind, Action continuation) => GetSeats(kind).Continue(this, continuation);
+    internal void Continue(RequestKind kind, Action continuation) => GetSlots(kind).Continue(this, continuation);
 
-    internal void ReleaseSeat(RequestKind kind, long takenAt)
+    internal void ReleaseSlot(RequestKind kind, long takenAt)
     {
         var occupied = _queue.Time.GetElapsedTime(takenAt);
         Charge(occupied);
-        GetSeats(kind).Release(occupied);
+        GetSlots(kind).Release(occupied);
     }
 
-    private Seats GetSeats(RequestKind kind) => kind.IsOrdinaryRead && !IsAnonymous ? _queue.ReadSeats : _seats;
+    private ExecutionSlots GetSlots(RequestKind kind) => kind.IsOrdinaryRead && !IsAnonymous ? _queue.ReadSlots : _slots;
 
     /// <returns>Whether the client is still active.</returns>
     internal bool Age()
     {
         Charge(-ProcessorTime / 2);
-        var isWaiting = _seats.RejectOverdue(this) | _queue.ReadSeats.RejectOverdue(this);
+        var isWaiting = _slots.RejectOverdue(this) | _queue.ReadSlots.RejectOverdue(this);
         return isWaiting || OpenCount > 0 || ProcessorTime > TimeSpan.FromMilliseconds(1);
     }
 
@@ -162,12 +162,12 @@ public sealed class QueueClient
     )
     {
         using var context = RequestContext.Enter(this, kind);
-        var running = BeginInSeatAsync(kind, request, handle);
+        var running = BeginInSlotAsync(kind, request, handle);
         using var open = running.IsCompleted || close is null ? default : Open(close, kind == RequestKind.LockQuery);
         await running;
     }
 
-    private ValueTask BeginInSeatAsync<TRequest>(RequestKind kind, TRequest request, Func<TRequest, ValueTask> handle)
+    private ValueTask BeginInSlotAsync<TRequest>(RequestKind kind, TRequest request, Func<TRequest, ValueTask> handle)
     {
         var began = Now;
         try
@@ -176,16 +176,16 @@ public sealed class QueueClient
         }
         finally
         {
-            ReleaseSeat(kind, began);
+            ReleaseSlot(kind, began);
         }
     }
 
-    private async ValueTask<RejectionReason?> WaitForSeatAsync(RequestKind kind)
+    private async ValueTask<RejectionReason?> WaitForSlotAsync(RequestKind kind)
     {
         var began = Now;
-        var hasSeat = await GetSeats(kind).WaitAsync(this);
+        var hasSlot = await GetSlots(kind).WaitAsync(this);
         _queue.Waited?.Invoke(Id.Level, _queue.Time.GetElapsedTime(began));
-        return hasSeat ? null : Reject(RejectionReason.QueueTimeout);
+        return hasSlot ? null : Reject(RejectionReason.QueueTimeout);
     }
 
     private static RejectionReason Reject(RejectionReason reason)

@@ -1,6 +1,6 @@
 namespace Praetor.Foundation.Limits;
 
-/// <summary>Makes each continuation of a request queue for a seat of the request's client.</summary>
+/// <summary>Makes each continuation of a request queue for a slot of the request's client.</summary>
 /// <remarks>
 /// Most of a request's work comes after an await: decoding follows the arrival of the body, and a blocking query runs
 /// again after each change. With this context the handlers need no code for that. A task that outlives its request
@@ -32,7 +32,7 @@ internal sealed class RequestContext(QueueClient client, RequestKind kind) : Syn
         }
         else
         {
-            client.Continue(kind, () => RunInSeat(d, state));
+            client.Continue(kind, () => RunInSlot(d, state));
         }
     }
 
@@ -45,7 +45,7 @@ internal sealed class RequestContext(QueueClient client, RequestKind kind) : Syn
         SetSynchronizationContext(null);
     }
 
-    private void RunInSeat(SendOrPostCallback continuation, object? state)
+    private void RunInSlot(SendOrPostCallback continuation, object? state)
     {
         var began = client.Now;
         SetSynchronizationContext(this);
@@ -56,7 +56,7 @@ internal sealed class RequestContext(QueueClient client, RequestKind kind) : Syn
         finally
         {
             SetSynchronizationContext(null);
-            client.ReleaseSeat(kind, began);
+            client.ReleaseSlot(kind, began);
         }
     }
 }

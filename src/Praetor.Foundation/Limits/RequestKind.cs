@@ -1,10 +1,10 @@
 namespace Praetor.Foundation.Limits;
 
-/// <summary>What a request does. The kind decides which seats the request uses, and how early it is shed.</summary>
+/// <summary>What a request does. The kind decides which slots the request uses, and how early it is shed.</summary>
 public enum RequestKind
 {
     /// <summary>
-    /// A vital call that never waits for a seat: a session call, acquiring or releasing a lock, a check result, a token
+    /// A vital call that never waits for a slot: a session call, acquiring or releasing a lock, a check result, a token
     /// lookup or a status request.
     /// </summary>
     Exempt,
@@ -28,7 +28,7 @@ public enum RequestKind
     Brief,
 
     /// <summary>
-    /// A write of at most <see cref="FairQueue.SmallWriteBytes"/> from a normal client. It needs a seat only to begin,
+    /// A write of at most <see cref="FairQueue.SmallWriteBytes"/> from a normal client. It needs a slot only to begin,
     /// because it then mostly waits for Raft. Queuing its continuations cost a tenth of the throughput.
     /// </summary>
     SmallWrite,
@@ -36,7 +36,7 @@ public enum RequestKind
     /// <summary>Adds a service or a check to the agent's own memory.</summary>
     LocalRegistration,
 
-    /// <summary>A connection or an RPC stream, whose requests are not known yet. It needs memory but no seat.</summary>
+    /// <summary>A connection or an RPC stream, whose requests are not known yet. It needs memory but no slot.</summary>
     Connection,
 }
 
@@ -48,7 +48,7 @@ public static class RequestKinds
         /// <summary>Whether a program can lose its lock if the request fails.</summary>
         public bool IsVital => kind is RequestKind.Exempt or RequestKind.SmallRead or RequestKind.LockQuery;
 
-        /// <summary>Whether it is a read that is not vital. Such reads share their seats.</summary>
+        /// <summary>Whether it is a read that is not vital. Such reads share their slots.</summary>
         public bool IsOrdinaryRead => kind is RequestKind.Read or RequestKind.BlockingQuery;
 
         /// <summary>Closing a write to free memory would leave its client in doubt about the outcome.</summary>

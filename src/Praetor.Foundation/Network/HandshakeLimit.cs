@@ -6,7 +6,7 @@ namespace Praetor.Foundation.Network;
 /// <summary>
 /// Bounds the cost of one incoming TLS handshake. OpenSSL and .NET each build a chain from the client's certificates
 /// before Praetor can validate them, and an attacker can make that take a second. So a handshake has a size limit, and
-/// it holds a seat of the <see cref="FairQueue"/> from the end of each read until the next read. Not thread-safe.
+/// it holds a slot of the <see cref="FairQueue"/> from the end of each read until the next read. Not thread-safe.
 /// </summary>
 /// <remarks>SslStream ignores the synchronization context, so a handshake cannot run as a request does.</remarks>
 /// <param name="address">The client's address; null on a Unix socket.</param>
@@ -17,16 +17,16 @@ public sealed class HandshakeLimit(FairQueue queue, IPAddress? address) : IDispo
 
     private readonly QueueClient _client = queue.GetClient(ClientId.OfAddress(address, ClientLevel.Handshake));
     private int _bytes;
-    private long? _seatedAt;
+    private long? _admittedAt;
 
-    /// <summary>Whether the handshake has ended. From then on, reads need no seat.</summary>
+    /// <summary>Whether the handshake has ended. From then on, reads need no slot.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>Before a read: releases the seat, and returns how many bytes the read may take.</summary>
+    /// <summary>Before a read: releases the slot, and returns how many bytes the read may take.</summary>
     /// <exception cref="IOException">The handshake has reached its size limit.</exception>
     public int Pause()
     {
-        ReleaseSeat();
+        ReleaseSlot();
         if (_bytes >= BytesMax)
         {
             Rejections.Count(RejectionReason.SizeLimit);
@@ -36,19 +36,19 @@ public sealed class HandshakeLimit(FairQueue queue, IPAddress? address) : IDispo
         return BytesMax - _bytes;
     }
 
-    /// <summary>After a read: waits for a seat.</summary>
+    /// <summary>After a read: waits for a slot.</summary>
     /// <exception cref="IOException">The handshake has waited too long.</exception>
     public async ValueTask ResumeAsync(CancellationToken deadline)
     {
         if (await _client.AdmitAsync(RequestKind.Brief) is null)
         {
-            _seatedAt = _client.Now;
+            _admittedAt = _client.Now;
             if (!deadline.IsCancellationRequested)
             {
                 return;
             }
 
-            ReleaseSeat();
+            ReleaseSlot();
             Rejections.Count(RejectionReason.QueueTimeout);
         }
 
@@ -61,15 +61,15 @@ public sealed class HandshakeLimit(FairQueue queue, IPAddress? address) : IDispo
     public void Dispose()
     {
         IsOver = true;
-        ReleaseSeat();
+        ReleaseSlot();
     }
 
-    private void ReleaseSeat()
+    private void ReleaseSlot()
     {
-        if (_seatedAt is { } seatedAt)
+        if (_admittedAt is { } admittedAt)
         {
-            _seatedAt = null;
-            _client.ReleaseSeat(RequestKind.Brief, seatedAt);
+            _admittedAt = null;
+            _client.ReleaseSlot(RequestKind.Brief, admittedAt);
         }
     }
 }

@@ -27,8 +27,8 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
     public IEnumerable<Route> Routes =>
         [
             new Route("/v1/agent/self", ["GET"], SelfAsync),
-            // This read can block at a hanging disk, so it must not occupy the seats that all reads share.
-            new Route("/v1/agent/host", ["GET"], HostAsync) { Admission = Admission.OwnSeats },
+            // This read can block at a hanging disk, so it must not occupy the slots that all reads share.
+            new Route("/v1/agent/host", ["GET"], HostAsync) { Admission = Admission.OwnSlots },
             new Route("/v1/agent/version", ["GET"], VersionAsync),
             new Route("/v1/agent/maintenance", ["PUT"], IntendedAgent.Only(agent, MaintenanceAsync)),
             new Route("/v1/agent/reload", ["PUT"], ReloadAsync) { Admission = Admission.Exempt },

@@ -18,8 +18,8 @@ internal enum Admission
     /// <summary>Adds a service or a check to the agent's own memory.</summary>
     LocalRegistration,
 
-    /// <summary>Runs in the seats of its own client, however small the request is.</summary>
-    OwnSeats,
+    /// <summary>Runs in the slots of its own client, however small the request is.</summary>
+    OwnSlots,
 
     /// <summary>Waits for changes, even without blocking parameters.</summary>
     Watch,

@@ -17,7 +17,7 @@ internal sealed partial record Route
             _ when client.IsAnonymous => ClassifyByMethod(exchange, client),
             Admission.Exempt or Admission.SessionUpkeep => RequestKind.Exempt,
             Admission.LocalRegistration => RequestKind.LocalRegistration,
-            Admission.OwnSeats => RequestKind.Brief,
+            Admission.OwnSlots => RequestKind.Brief,
             _ => ClassifyByMethod(exchange, client),
         };
 

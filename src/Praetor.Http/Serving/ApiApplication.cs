@@ -284,7 +284,7 @@ internal sealed partial class ApiApplication(
 
         exchange.HoldHead();
 
-        // Most requests get a seat at once, and then need no state machine here.
+        // Most requests get a slot at once, and then need no state machine here.
         var admission = client.AdmitAsync(kind);
         return admission.IsCompletedSuccessfully
             ? RunOrRejectAsync(exchange, route, client, kind, admission.Result)

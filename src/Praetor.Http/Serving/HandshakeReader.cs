@@ -13,7 +13,7 @@ internal sealed class HandshakeReader(PipeReader input, HandshakeLimit limit) : 
     private ReadOnlySequence<byte> _given;
 
     public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
-        limit.IsOver ? input.ReadAsync(cancellationToken) : ReadInSeatAsync(cancellationToken);
+        limit.IsOver ? input.ReadAsync(cancellationToken) : ReadInSlotAsync(cancellationToken);
 
     public override bool TryRead(out ReadResult result)
     {
@@ -38,7 +38,7 @@ internal sealed class HandshakeReader(PipeReader input, HandshakeLimit limit) : 
 
     public override void Complete(Exception? exception = null) => input.Complete(exception);
 
-    private async ValueTask<ReadResult> ReadInSeatAsync(CancellationToken cancellationToken)
+    private async ValueTask<ReadResult> ReadInSlotAsync(CancellationToken cancellationToken)
     {
         var bytesMax = limit.Pause();
         var read = await input.ReadAsync(cancellationToken);

@@ -69,7 +69,7 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
             request = await SendNextAsync(exchange, events, request);
 
             // The other streams send their events before this one prepares its next call. A fast client also cannot
-            // keep its seat in the fair queue for a whole state.
+            // keep its slot in the fair queue for a whole state.
             await Task.Yield();
         }
     }

@@ -34,7 +34,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
                 )
             )
             {
-                Admission = Admission.OwnSeats,
+                Admission = Admission.OwnSlots,
             },
         ];
 

@@ -7,7 +7,7 @@ public enum CallPriority
     Normal,
 
     /// <summary>
-    /// The method must keep working under overload. A small call waits for no seat, and has reserved memory and a
+    /// The method must keep working under overload. A small call waits for no slot, and has reserved memory and a
     /// reserved connection.
     /// </summary>
     Vital,

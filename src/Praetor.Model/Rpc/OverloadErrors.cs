@@ -9,7 +9,7 @@ public static class OverloadErrors
 {
     internal const string Prefix = WellKnownErrors.RateLimited + ": ";
 
-    private static readonly RpcError NoSeat = Overloaded(
+    private static readonly RpcError QueueTimedOut = Overloaded(
         "the agent is too busy to start the request within limits.queue_timeout"
     );
 
@@ -27,7 +27,7 @@ public static class OverloadErrors
     );
 
     /// <summary>The error for a request that <see cref="QueueClient.AdmitAsync"/> has rejected.</summary>
-    public static RpcError Of(RejectionReason reason) => reason == RejectionReason.MemoryPressure ? HeapFull : NoSeat;
+    public static RpcError Of(RejectionReason reason) => reason == RejectionReason.MemoryPressure ? HeapFull : QueueTimedOut;
 
     /// <summary>
     /// Counts the rejection of a claim that found no room for this many bytes, and returns its error.

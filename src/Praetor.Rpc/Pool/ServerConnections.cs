@@ -267,7 +267,7 @@ public sealed partial class ServerConnections(
     // This method takes no cancellation token, because other callers wait for the same connection.
     private async Task<ServerSession> ConnectAsync(ServerAddress server)
     {
-        // The connection is shared, so its loops must not queue for the seats of the request that happens to open it.
+        // The connection is shared, so its loops must not queue for the slots of the request that happens to open it.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var connection = await dialer.DialAsync(server, ConnectionKind.MultiplexedCalls, CancellationToken.None);
         return new ServerSession(connection, time);

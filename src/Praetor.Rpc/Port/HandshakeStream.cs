@@ -9,9 +9,9 @@ namespace Praetor.Rpc.Port;
 public sealed class HandshakeStream(Socket socket, HandshakeLimit limit) : NetworkStream(socket, ownsSocket: true)
 {
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-        limit.IsOver ? base.ReadAsync(buffer, cancellationToken) : ReadInSeatAsync(buffer, cancellationToken);
+        limit.IsOver ? base.ReadAsync(buffer, cancellationToken) : ReadInSlotAsync(buffer, cancellationToken);
 
-    private async ValueTask<int> ReadInSeatAsync(Memory<byte> buffer, CancellationToken cancellationToken)
+    private async ValueTask<int> ReadInSlotAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
         var read = await base.ReadAsync(buffer[..Math.Min(buffer.Length, limit.Pause())], cancellationToken);
         if (read > 0)

@@ -9,7 +9,7 @@ namespace Praetor.Foundation.Tests.Limits;
 /// <summary>
 /// Runs the memory account, the connection budget and the memory pressure together, on one thread. Anonymous clients,
 /// invented tokens and busy tokens open and end requests at random, while the state and the heap grow and shrink. After
-/// each step, a lock holder renews its session. The seats need the thread pool, so <see cref="FairQueueTests"/> covers
+/// each step, a lock holder renews its session. The slots need the thread pool, so <see cref="FairQueueTests"/> covers
 /// them instead.
 /// </summary>
 public sealed class AdmissionSimulationTests

@@ -7,7 +7,7 @@ using Xunit;
 namespace Praetor.Foundation.Tests.Limits;
 
 /// <summary>
-/// A request that is admitted but not yet run holds its seat, so these tests fill the seats without any threads.
+/// A request that is admitted but not yet run holds its slot, so these tests fill the slots without any threads.
 /// </summary>
 public sealed class FairQueueTests
 {
@@ -24,9 +24,9 @@ public sealed class FairQueueTests
     {
         var busy = Token("busy");
 
-        var seated = Enumerable.Range(0, 100).Count(_ => AdmitAsync(busy, RequestKind.Brief).IsCompleted);
+        var admitted = Enumerable.Range(0, 100).Count(_ => AdmitAsync(busy, RequestKind.Brief).IsCompleted);
 
-        Assert.InRange(seated, Processors, 2 * Processors);
+        Assert.InRange(admitted, Processors, 2 * Processors);
         Assert.True(AdmitAsync(Token("other"), RequestKind.Brief).IsCompleted);
         Assert.True(AdmitAsync(busy, RequestKind.Exempt).IsCompleted);
     }
@@ -35,9 +35,9 @@ public sealed class FairQueueTests
     [Fact]
     public void Ordinary_reads_share_a_concurrency_limit_that_small_reads_and_lock_queries_bypass()
     {
-        var seated = Enumerable.Range(0, 1000).Count(n => AdmitAsync(Token($"{n}")).IsCompleted);
+        var admitted = Enumerable.Range(0, 1000).Count(n => AdmitAsync(Token($"{n}")).IsCompleted);
 
-        Assert.InRange(seated, Processors, 2 * Processors);
+        Assert.InRange(admitted, Processors, 2 * Processors);
         Assert.True(AdmitAsync(Token("0"), RequestKind.SmallRead).IsCompleted);
         Assert.True(AdmitAsync(Token("0"), RequestKind.LockQuery).IsCompleted);
     }
@@ -45,14 +45,14 @@ public sealed class FairQueueTests
     [Fact]
     public void Expensive_work_is_queued_even_below_the_concurrency_limit()
     {
-        var seats = new Seats(2);
+        var slots = new ExecutionSlots(2);
         for (var run = 0; run < 3; run++)
         {
-            Assert.True(seats.TryTake());
-            seats.Release(TimeSpan.FromMilliseconds(10));
+            Assert.True(slots.TryTake());
+            slots.Release(TimeSpan.FromMilliseconds(10));
         }
 
-        Assert.False(seats.TryTake());
+        Assert.False(slots.TryTake());
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class FairQueueTests
     }
 
     [Fact]
-    public async Task Request_is_rejected_after_its_deadline_and_leaves_the_seat_free()
+    public async Task Request_is_rejected_after_its_deadline_and_leaves_the_slot_free()
     {
         var rejected = Rejections.TotalOf(RejectionReason.QueueTimeout);
         Assert.Null(await AdmitAsync(Anonymous(1)));
@@ -113,7 +113,7 @@ public sealed class FairQueueTests
     }
 
     [Fact]
-    public async Task Handler_that_throws_releases_its_seat()
+    public async Task Handler_that_throws_releases_its_slot()
     {
         Assert.Null(await AdmitAsync(Anonymous(1)));
 
@@ -125,7 +125,7 @@ public sealed class FairQueueTests
     }
 
     [Fact]
-    public async Task Handshake_holds_a_seat_until_its_next_read_and_has_a_size_limit()
+    public async Task Handshake_holds_a_slot_until_its_next_read_and_has_a_size_limit()
     {
         using var first = new HandshakeLimit(_queue, IPAddress.Loopback);
         using var second = new HandshakeLimit(_queue, IPAddress.IPv6Loopback);
@@ -208,7 +208,7 @@ public sealed class FairQueueTests
     }
 
     [Fact]
-    public async Task Request_is_rejected_even_if_no_seat_is_ever_released()
+    public async Task Request_is_rejected_even_if_no_slot_is_ever_released()
     {
         Assert.Null(await AdmitAsync(Anonymous(1)));
         var late = AdmitAsync(Anonymous(2));

@@ -4,16 +4,16 @@ namespace Praetor.Foundation.Limits;
 /// Limits how many work items one client, or a group of clients, has in the thread pool at a time. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The pool's global queue is first in, first out, so it serves the owners of different seats in rotation. Among
-/// clients that share seats, a free seat goes to the client that has used the least processor time lately.
+/// The pool's global queue is first in, first out, so it serves the owners of different slots in rotation. Among
+/// clients that share slots, a free slot goes to the client that has used the least processor time lately.
 /// </remarks>
-internal sealed class Seats(int count)
+internal sealed class ExecutionSlots(int count)
 {
     // New requests of one client. This is twice the streams of an RPC connection. Further requests are rejected at
     // once.
     private const int WaitingMax = 16_384;
 
-    // Requests that have begun go first, because they hold memory and locks. Every fourth seat goes to a new request.
+    // Requests that have begun go first, because they hold memory and locks. Every fourth slot goes to a new request.
     private const int NewRequestPeriod = 4;
 
     // A lookup takes microseconds, and a long list takes longer than this.
@@ -21,7 +21,7 @@ internal sealed class Seats(int count)
 
     private readonly int _count = count;
 
-    // Changed without the lock, so that a request takes no lock while seats are free.
+    // Changed without the lock, so that a request takes no lock while slots are free.
     private int _free = count;
     private int _waitingCount;
 
@@ -34,18 +34,18 @@ internal sealed class Seats(int count)
     private readonly Backlog<NewRequest> _newRequests = new();
     private int _dispatched;
 
-    /// <summary>Takes a seat if one is free and no work waits. The caller must <see cref="Release"/> it.</summary>
+    /// <summary>Takes a slot if one is free and no work waits. The caller must <see cref="Release"/> it.</summary>
     /// <remarks>
-    /// While the work is costly, all work is queued. The pool has fewer threads than there are seats, so each request of
-    /// a burst would otherwise find a free seat, and the burst would wait in the pool, in front of the vital calls.
+    /// While the work is costly, all work is queued. The pool has fewer threads than there are slots, so each request of
+    /// a burst would otherwise find a free slot, and the burst would wait in the pool, in front of the vital calls.
     /// </remarks>
     public bool TryTake() => Volatile.Read(ref _waitingCount) == 0 && _costlyInRow <= _count && TryTakeFree();
 
-    /// <summary>Queues a new request. True means that it has a seat, and false that its deadline has passed.</summary>
+    /// <summary>Queues a new request. True means that it has a slot, and false that its deadline has passed.</summary>
     public Task<bool> WaitAsync(QueueClient client)
     {
         // The request continues inside the work item that completes this source.
-        var seated = new TaskCompletionSource<bool>();
+        var admitted = new TaskCompletionSource<bool>();
         lock (_gate)
         {
             if (_newRequests.Find(client)?.Count >= WaitingMax)
@@ -53,15 +53,15 @@ internal sealed class Seats(int count)
                 return Task.FromResult(false);
             }
 
-            _newRequests.Add(client, new NewRequest(client, seated, client.Now));
+            _newRequests.Add(client, new NewRequest(client, admitted, client.Now));
             Interlocked.Increment(ref _waitingCount);
             DispatchLocked();
         }
 
-        return seated.Task;
+        return admitted.Task;
     }
 
-    /// <summary>Runs the continuation of an admitted request in a seat, which the continuation must release.</summary>
+    /// <summary>Runs the continuation of an admitted request in a slot, which the continuation must release.</summary>
     public void Continue(QueueClient client, Action continuation)
     {
         if (TryTake())
@@ -78,7 +78,7 @@ internal sealed class Seats(int count)
         }
     }
 
-    /// <param name="occupied">For how long the seat was held.</param>
+    /// <param name="occupied">For how long the slot was held.</param>
     public void Release(TimeSpan occupied)
     {
         _costlyInRow = occupied > CostlyMin ? _costlyInRow + 1 : 0;
@@ -149,7 +149,7 @@ internal sealed class Seats(int count)
                     Schedule(overdue.Reject);
                     break;
                 case { } request:
-                    Schedule(request.Seat);
+                    Schedule(request.Admit);
                     break;
                 default:
                     Schedule(begun!.Dequeue()); // Some work waits, and no new request was found.
@@ -163,12 +163,12 @@ internal sealed class Seats(int count)
         ThreadPool.UnsafeQueueUserWorkItem(static it => it(), work, preferLocal: false);
 #pragma warning restore RS0030
 
-    private sealed class NewRequest(QueueClient client, TaskCompletionSource<bool> seated, long queuedAt)
+    private sealed class NewRequest(QueueClient client, TaskCompletionSource<bool> admitted, long queuedAt)
     {
         public bool IsOverdue => client.IsOverdue(queuedAt);
 
-        public void Seat() => seated.SetResult(true);
+        public void Admit() => admitted.SetResult(true);
 
-        public void Reject() => seated.SetResult(false);
+        public void Reject() => admitted.SetResult(false);
     }
 }
