@@ -6,6 +6,7 @@ using Praetor.Server.Autopilot;
 using Praetor.Server.Backups;
 using Praetor.Server.CA;
 using Praetor.Server.Catalog;
+using Praetor.Server.ChangeStreams;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Dataplanes;

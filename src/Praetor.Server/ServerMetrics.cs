@@ -4,13 +4,13 @@ using Praetor.Gossip.Pool;
 using Praetor.Server.Autopilot;
 using Praetor.Server.Backups;
 using Praetor.Server.CA;
+using Praetor.Server.ChangeStreams;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.Queries;
 using Praetor.Server.RaftPeers;
 using Praetor.Server.Requests;
-using Praetor.Server.Subscriptions;
 using Praetor.Server.Verification;
 using Praetor.State;
 
@@ -72,7 +72,7 @@ internal sealed class ServerMetrics : IDisposable
 
     public ReplicationMetrics TokenReplication { get; }
 
-    public ChangeMetrics CreateChanges(ChangeStreamHistory history) => new(_meter, history);
+    public ChangeStreamMetrics CreateChangeStream(ChangeStreamHistory history) => new(_meter, history);
 
     /// <summary>
     /// Creates the log verifier's metrics on demand, so that they are absent while the verifier is disabled.

@@ -4,6 +4,7 @@ using Praetor.Http.Acl;
 using Praetor.Http.Agent;
 using Praetor.Http.AgentCommands;
 using Praetor.Http.Catalog;
+using Praetor.Http.ChangeStreams;
 using Praetor.Http.ConfigEntries;
 using Praetor.Http.Coordinates;
 using Praetor.Http.Diagnosis;
@@ -22,7 +23,6 @@ using Praetor.Http.Routing;
 using Praetor.Http.Sessions;
 using Praetor.Http.Settings;
 using Praetor.Http.Snapshots;
-using Praetor.Http.Subscriptions;
 using Praetor.Http.Transactions;
 using Praetor.Http.WebUi;
 
@@ -61,7 +61,7 @@ public static class HttpApi
         IEnumerable<IEnumerable<Route>> groups =
         [
             new KvEndpoints(settings, agent).Routes,
-            new ChangeEndpoints(agent).Routes,
+            new ChangeStreamEndpoints(agent).Routes,
             new SessionEndpoints(settings, agent).Routes,
             new StatusEndpoints(agent).Routes,
             new ClusterStatusEndpoints(agent).Routes,

@@ -3,6 +3,7 @@ using Praetor.Model.AgentCommands;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Coordinates;
 using Praetor.Model.Diagnosis;
@@ -17,7 +18,6 @@ using Praetor.Model.Peerings;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
 using Praetor.Model.Settings;
-using Praetor.Model.Subscriptions;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
 
@@ -36,7 +36,7 @@ public static class ServerMethods
         .. AutoConfigMethods.Family.Methods,
         .. CAMethods.Family.Methods,
         .. CatalogMethods.Family.Methods,
-        .. ChangeMethods.Family.Methods,
+        .. ChangeStreamMethods.Family.Methods,
         .. ConfigEntryMethods.Family.Methods,
         .. CoordinateMethods.Family.Methods,
         .. DiscoveryChainMethods.Family.Methods,

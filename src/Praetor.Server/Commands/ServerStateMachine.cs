@@ -8,10 +8,10 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Journal;
 using Praetor.Model.Operations;
 using Praetor.Model.Versions;
+using Praetor.Server.ChangeStreams;
 using Praetor.Server.Journal;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
-using Praetor.Server.Subscriptions;
 using Praetor.Server.Verification;
 using Praetor.State;
 

@@ -2,10 +2,10 @@ using Praetor.Model.ExternalChecks;
 using Praetor.Model.Operations;
 using Praetor.Model.Versions;
 using Praetor.Server.Backups;
+using Praetor.Server.ChangeStreams;
 using Praetor.Server.ExternalChecks;
 using Praetor.Server.Journal;
 using Praetor.Server.Machines;
-using Praetor.Server.Subscriptions;
 using Praetor.State;
 
 namespace Praetor.Server.Snapshots;

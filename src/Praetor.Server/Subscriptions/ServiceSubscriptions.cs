@@ -15,7 +15,7 @@ namespace Praetor.Server.Subscriptions;
 /// own state, so that client agents spread over the servers.
 /// </summary>
 internal sealed partial class ServiceSubscriptions(
-    ChangeFeeds feeds,
+    ServiceFeeds feeds,
     ListSubscriptions lists,
     TokenResolver tokens,
     StateStore store,

@@ -5,7 +5,7 @@ internal static class SubscriptionsFeature
 {
     public static ServiceSubscriptions AddTo(ServerCore core)
     {
-        var feeds = new ChangeFeeds(core.Store, core.Settings.MemoryBytes, core.Time);
+        var feeds = new ServiceFeeds(core.Store, core.Settings.MemoryBytes, core.Time);
         core.Store.ObserveInstances(feeds);
 
         var lists = new ListSubscriptions(core.Callers, core.Queries, core.Settings.MemoryBytes, core.Leaving);

@@ -1,12 +1,12 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Kv;
-using Praetor.Model.Subscriptions;
 using Praetor.TestKit.Consensus;
 
 namespace Praetor.Simulation.Servers;
 
 /// <summary>Applies a change stream, pauses and changes its server at random, and records each copy that it had.</summary>
-internal sealed class StreamClient(ServerWorld world, Random random, ChangeRequest request)
+internal sealed class StreamClient(ServerWorld world, Random random, ChangeStreamRequest request)
 {
     private readonly SortedDictionary<string, string> _copy = new(StringComparer.Ordinal);
 
@@ -31,7 +31,7 @@ internal sealed class StreamClient(ServerWorld world, Random random, ChangeReque
         var slot = world.Slots[0];
         while (!isOver())
         {
-            var result = await slot.TryAsync(ChangeMethods.Read, request);
+            var result = await slot.TryAsync(ChangeStreamMethods.Read, request);
             if (result is { Error: null, Value: var reply })
             {
                 Apply(reply);
@@ -50,7 +50,7 @@ internal sealed class StreamClient(ServerWorld world, Random random, ChangeReque
         }
     }
 
-    private void Apply(ChangeReply reply)
+    private void Apply(ChangeStreamReply reply)
     {
         var index = request.Cursor?.Index ?? 0;
         if (reply.Reset.Length > 0)

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 using Praetor.Model.Transactions;
 using Praetor.TestKit.Consensus;
 
@@ -78,7 +78,7 @@ public sealed class StreamScenario
                 AclToken = new() { Policies = [new() { ID = _policy.ID }] },
             }
         );
-        ChangeRequest[] subjects =
+        ChangeStreamRequest[] subjects =
         [
             new() { Prefix = "app/" },
             new() { Prefix = "app/" },

@@ -78,7 +78,7 @@ public sealed class RandomMeshTests
     {
         var random = new Random(seed);
         var store = new StateStore();
-        var feeds = new ChangeFeeds(store, memoryBytes: 2L << 30, TimeProvider.System);
+        var feeds = new ServiceFeeds(store, memoryBytes: 2L << 30, TimeProvider.System);
         var index = 0UL;
         var machine = ConsulLogTests.Machine(store);
         store.ObserveInstances(feeds);

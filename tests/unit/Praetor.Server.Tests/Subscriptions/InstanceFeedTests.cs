@@ -6,11 +6,11 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Subscriptions;
 
-public sealed class InstanceFeedTests
+public sealed class ServiceFeedsTests
 {
     private static readonly NodeService Web = new() { Service = "web" };
 
-    private readonly ChangeFeeds _feeds = new(new StateStore(), memoryBytes: 256 << 20, TimeProvider.System);
+    private readonly ServiceFeeds _feeds = new(new StateStore(), memoryBytes: 256 << 20, TimeProvider.System);
 
     /// <summary>
     /// Bug: a subscriber that read nothing kept every later change in memory, 370 KB for each write of 110 bytes.

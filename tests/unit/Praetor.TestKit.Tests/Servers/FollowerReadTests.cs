@@ -1,10 +1,10 @@
 using System.Text;
 using Praetor.Model.Acl;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 using Praetor.ServerCalls;
 using Praetor.Simulation.Servers;
 using Xunit;
@@ -100,15 +100,15 @@ public sealed class FollowerReadTests
         {
             await _world.Pools.PassAsync(TimeSpan.FromSeconds(30));
             var leader = _world.Running.Single(static it => it.Server.Raft.IsLeader);
-            var stream = new ChangeRequest { AllowStale = true };
-            await leader.Server.Link.CallAsync(ChangeMethods.Read, stream, CancellationToken.None);
+            var stream = new ChangeStreamRequest { AllowStale = true };
+            await leader.Server.Link.CallAsync(ChangeStreamMethods.Read, stream, CancellationToken.None);
             _world.Pools.Network.SideOf = address => address.Equals(leader.Address.Address) ? 1 : 0;
             await _world.Pools.PassAsync(TimeSpan.FromSeconds(20));
 
             var stale = new KeyRequest { Key = Read.Key, AllowStale = true };
             var reply = await leader.Server.Link.CallAsync(KvMethods.Get, stale, CancellationToken.None);
             Assert.InRange(reply.Value.LastContact.ToTimeSpan().TotalSeconds, 19.95, 21);
-            var events = await leader.Server.Link.CallAsync(ChangeMethods.Read, stream, CancellationToken.None);
+            var events = await leader.Server.Link.CallAsync(ChangeStreamMethods.Read, stream, CancellationToken.None);
             Assert.Equal(reply.Value.LastContact, events.Value.LastContact);
         });
 

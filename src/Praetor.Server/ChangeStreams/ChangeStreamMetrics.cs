@@ -1,16 +1,16 @@
 using System.Diagnostics.Metrics;
-using Praetor.Model.Subscriptions;
+using Praetor.Model.ChangeStreams;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>Measures the change streams that this server supplies, also through client agents. Thread-safe.</summary>
-internal sealed class ChangeMetrics
+internal sealed class ChangeStreamMetrics
 {
     private readonly Counter<long> _changes;
     private readonly Counter<long> _resets;
     private long _waiting;
 
-    public ChangeMetrics(Meter meter, ChangeStreamHistory history)
+    public ChangeStreamMetrics(Meter meter, ChangeStreamHistory history)
     {
         _changes = meter.CreateCounter<long>(
             "praetor.server.watch.changes",
@@ -40,7 +40,7 @@ internal sealed class ChangeMetrics
 
     public void EndWait() => Interlocked.Decrement(ref _waiting);
 
-    public void RecordReply(ChangeReply reply)
+    public void RecordReply(ChangeStreamReply reply)
     {
         if (reply.Changes is { } changes)
         {

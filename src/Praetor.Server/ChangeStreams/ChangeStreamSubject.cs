@@ -3,18 +3,18 @@ using Praetor.Acl.Tokens;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 using Praetor.Server.Kv;
 using Praetor.State;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>
 /// The records that a change stream follows. It requires the same permissions as the matching list endpoint.
 /// </summary>
-internal abstract class StreamSubject<T>(WaitKey waitKey, RecordRange<T> range)
+internal abstract class ChangeStreamSubject<T>(WaitKey waitKey, RecordRange<T> range)
     where T : class
 {
     // The objects and references of a deleted record, without its name.
@@ -24,7 +24,7 @@ internal abstract class StreamSubject<T>(WaitKey waitKey, RecordRange<T> range)
 
     public RecordRange<T> Range => range;
 
-    /// <summary>Computes <see cref="ChangeCursor.Scope"/> with FNV-1a. The scope never grants a permission.</summary>
+    /// <summary>Computes <see cref="ChangeStreamCursor.Scope"/> with FNV-1a. The scope never grants a permission.</summary>
     public ulong ComputeScope(Authorizer permissions)
     {
         const ulong Prime = 0x100000001b3;
@@ -47,7 +47,7 @@ internal abstract class StreamSubject<T>(WaitKey waitKey, RecordRange<T> range)
 }
 
 internal sealed class PrefixSubject(ByteString prefix, AclSettings acl)
-    : StreamSubject<DirEntry>(WaitKey.ForPrefix(prefix.Span), RecordRange.ForPrefix(prefix))
+    : ChangeStreamSubject<DirEntry>(WaitKey.ForPrefix(prefix.Span), RecordRange.ForPrefix(prefix))
 {
     public override RpcError? RequireList(Authorizer permissions) => permissions.RequireKeyList(Range.Prefix.Span, acl);
 
@@ -67,7 +67,7 @@ internal sealed class PrefixSubject(ByteString prefix, AclSettings acl)
 }
 
 internal sealed class ServiceSubject(string service)
-    : StreamSubject<CheckServiceNode>(WaitKey.ForService(service), RecordRange.ForService(service))
+    : ChangeStreamSubject<CheckServiceNode>(WaitKey.ForService(service), RecordRange.ForService(service))
 {
     public override bool CanRead(Authorizer permissions, CheckServiceNode record) => permissions.CanRead(record);
 

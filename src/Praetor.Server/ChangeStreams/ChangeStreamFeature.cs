@@ -1,4 +1,4 @@
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>Builds the server's side of the change stream.</summary>
 internal static class ChangeStreamFeature
@@ -21,12 +21,12 @@ internal static class ChangeStreamFeature
         );
         epochs.AddTo(core.Methods);
         core.LeaderTasks.AddRounds(epochs.RenewAfterRestoreAsync);
-        new ChangeHandlers(
+        new ChangeStreamHandlers(
             history,
             epochs,
             core.Raft,
             core.Tokens,
-            core.Metrics.CreateChanges(history),
+            core.Metrics.CreateChangeStream(history),
             core.Time,
             core.Leaving
         ).AddTo(core.Methods);

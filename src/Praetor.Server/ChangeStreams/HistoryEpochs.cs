@@ -2,16 +2,16 @@ using System.Globalization;
 using Praetor.Acl.Authorizer;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 using Praetor.Model.Versions;
 using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.Server.Versions;
 using Praetor.State;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>
 /// Stores the epoch of the change stream in the system metadata. The leader writes it when the stream is first used,
@@ -46,20 +46,20 @@ internal sealed class HistoryEpochs(
 
     public void AddTo(MethodTable table) =>
         table.Add(
-            ChangeMethods.StartHistory,
+            ChangeStreamMethods.StartHistory,
             ServedBy.Leader,
             (_, caller, cancellationToken) => StartAsync(caller.Permissions, cancellationToken)
         );
 
     /// <summary>Returns the leader's epoch and index. The leader writes an epoch first if it has none.</summary>
-    public ValueTask<RpcResult<ChangeReply>> RequestAsync(
+    public ValueTask<RpcResult<ChangeStreamReply>> RequestAsync(
         string token,
         Authorizer permissions,
         CancellationToken cancellationToken
     ) =>
         raft.View.IsLeader
             ? StartAsync(permissions, cancellationToken)
-            : forwarding.ToLeaderAsync(ChangeMethods.StartHistory, new() { Token = token }, cancellationToken);
+            : forwarding.ToLeaderAsync(ChangeStreamMethods.StartHistory, new() { Token = token }, cancellationToken);
 
     /// <summary>
     /// Does not wait for the next stream, because the servers' next snapshot will not show that the epoch was restored.
@@ -73,7 +73,7 @@ internal sealed class HistoryEpochs(
         }
     }
 
-    private async ValueTask<RpcResult<ChangeReply>> StartAsync(
+    private async ValueTask<RpcResult<ChangeStreamReply>> StartAsync(
         Authorizer permissions,
         CancellationToken cancellationToken
     )
@@ -116,7 +116,7 @@ internal sealed class HistoryEpochs(
 
         // Without a window, a restore or a hold has intervened. The request path retries after this error.
         return history.FindWindow(history.Entries, after: 0) is { } window
-            ? new ChangeReply { Epoch = window.Epoch, Index = window.Index }
+            ? new ChangeStreamReply { Epoch = window.Epoch, Index = window.Index }
             : RpcError.NoLeader;
     }
 

@@ -3,9 +3,10 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
+using Praetor.Server.Subscriptions;
 using Praetor.State;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>
 /// Keeps the recent writes of KV entries and instances for the change stream, and wakes the streams that wait for a
@@ -42,9 +43,9 @@ internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, Ti
     /// </summary>
     public GoTime AppendedAt { private get; set; }
 
-    public ChangeHistory<DirEntry> Entries { get; } = new();
+    public TableHistory<DirEntry> Entries { get; } = new();
 
-    public ChangeHistory<CheckServiceNode> Instances { get; } = new();
+    public TableHistory<CheckServiceNode> Instances { get; } = new();
 
     /// <summary>A client gets the state again instead of a larger change, because a state comes in pages.</summary>
     public long ChangeBytesMax => _bytesMax / 4;
@@ -81,7 +82,7 @@ internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, Ti
     private bool KeepsHistory => _epoch != 0;
 
     /// <summary>Returns the history after an index, or null if this server has no valid epoch.</summary>
-    public HistoryWindow<T>? FindWindow<T>(ChangeHistory<T> history, ulong after)
+    public HistoryWindow<T>? FindWindow<T>(TableHistory<T> history, ulong after)
         where T : class
     {
         lock (_gate)
@@ -99,7 +100,7 @@ internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, Ti
     /// subjects cost it nothing, and cannot push its cursor out of the history.
     /// </returns>
     public async ValueTask<ulong> WaitAsync<T>(
-        ChangeHistory<T> history,
+        TableHistory<T> history,
         WaitKey subject,
         ulong after,
         CancellationToken ended
@@ -251,7 +252,7 @@ internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, Ti
     void IRecordObserver<SystemMetadataEntry>.Replaced() { }
 
     private void AppendLocked<T>(
-        ChangeHistory<T> history,
+        TableHistory<T> history,
         ulong index,
         IReadOnlyList<RecordWrite<T>> writes,
         long weight

@@ -1,11 +1,11 @@
 using System.Globalization;
 using Praetor.Foundation.Wire;
 
-namespace Praetor.Model.Subscriptions;
+namespace Praetor.Model.ChangeStreams;
 
 /// <summary>A position in a change stream, which means the same at every server.</summary>
 [WireRecord]
-public sealed partial record ChangeCursor
+public sealed partial record ChangeStreamCursor
 {
     /// <summary>The Raft index of the client's copy.</summary>
     public ulong Index { get; init; }
@@ -20,12 +20,12 @@ public sealed partial record ChangeCursor
     public ulong Scope { get; init; }
 
     /// <summary>Reads the result of <see cref="ToText"/>. Returns null for any other text.</summary>
-    public static ChangeCursor? Parse(string text) =>
+    public static ChangeStreamCursor? Parse(string text) =>
         text.Split('-', 4) is [var first, var second, var third]
         && ulong.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var index)
         && ulong.TryParse(second, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var epoch)
         && ulong.TryParse(third, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var scope)
-            ? new ChangeCursor
+            ? new ChangeStreamCursor
             {
                 Index = index,
                 Epoch = epoch,

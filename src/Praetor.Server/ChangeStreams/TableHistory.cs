@@ -1,11 +1,11 @@
 using Praetor.Foundation.Bytes;
-using Praetor.Model.Subscriptions;
+using Praetor.Model.ChangeStreams;
 using Praetor.State;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>The recent writes to one table. Guarded by the lock of <see cref="ChangeStreamHistory"/>.</summary>
-internal sealed class ChangeHistory<T>
+internal sealed class TableHistory<T>
     where T : class
 {
     // Sorted by index. The slots before _first belong to dropped entries, and only those are null.

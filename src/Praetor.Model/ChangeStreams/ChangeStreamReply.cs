@@ -2,19 +2,19 @@ using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 
-namespace Praetor.Model.Subscriptions;
+namespace Praetor.Model.ChangeStreams;
 
 /// <summary>
 /// A part of a change stream. It has either a page of the state at its index, or all changes between the request's
 /// cursor and its index.
 /// </summary>
 [WireRecord]
-public sealed partial record ChangeReply : QueryMeta
+public sealed partial record ChangeStreamReply : QueryMeta
 {
-    /// <inheritdoc cref="ChangeCursor.Epoch"/>
+    /// <inheritdoc cref="ChangeStreamCursor.Epoch"/>
     public ulong Epoch { get; init; }
 
-    /// <inheritdoc cref="ChangeCursor.Scope"/>
+    /// <inheritdoc cref="ChangeStreamCursor.Scope"/>
     public ulong Scope { get; init; }
 
     /// <summary>One of the <see cref="ResetReasons"/> on the first page of a state, and otherwise empty.</summary>
@@ -30,7 +30,7 @@ public sealed partial record ChangeReply : QueryMeta
     public IReadOnlyList<ChangeSet>? Changes { get; init; }
 
     /// <summary>Creates the cursor of a client that has applied this reply up to an index.</summary>
-    public ChangeCursor CreateCursor(ulong index) =>
+    public ChangeStreamCursor CreateCursor(ulong index) =>
         new()
         {
             Index = index,

@@ -13,7 +13,7 @@ namespace Praetor.Server.Subscriptions;
 /// Comparing the instances each time a watch wakes would need no feeds, but each subscriber would compare for itself,
 /// and two log entries in quick succession would become one event, which Consul's clients never see.
 /// </remarks>
-internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvider time)
+internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvider time)
     : IRecordObserver<CheckServiceNode>
 {
     // How often the cursors are checked while _behindMax bytes are appended. There may be 100,000 cursors, so a check
@@ -35,7 +35,7 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
 
     // Guards the following fields and the feeds.
     private readonly Lock _gate = new();
-    private readonly Dictionary<FeedSubject, ChangeFeed> _feeds = [];
+    private readonly Dictionary<FeedSubject, ServiceFeed> _feeds = [];
     private long _weight;
     private volatile bool _isObserving;
 
@@ -50,7 +50,7 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
         {
             if (!_feeds.TryGetValue(subject, out var feed))
             {
-                _feeds[subject] = feed = new ChangeFeed(subject);
+                _feeds[subject] = feed = new ServiceFeed(subject);
                 _isObserving = true;
             }
 
@@ -77,7 +77,7 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
     }
 
     /// <summary>The subject's instances: from a snapshot that is at most 10 s old, or from the current state.</summary>
-    public FeedSnapshot SnapshotOf(ChangeFeed feed)
+    public FeedSnapshot SnapshotOf(ServiceFeed feed)
     {
         FeedEntry position;
         lock (_gate)
@@ -114,7 +114,7 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
     {
         lock (_gate)
         {
-            var concerned = new OrderedDictionary<ChangeFeed, List<InstanceChange>>();
+            var concerned = new OrderedDictionary<ServiceFeed, List<InstanceChange>>();
             var followed = new List<RecordWrite<CheckServiceNode>>();
             foreach (var write in changes)
             {
@@ -201,7 +201,7 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
         RecordWrite<CheckServiceNode> write,
         Func<CheckServiceNode, string?> nameOf,
         bool isConnect,
-        OrderedDictionary<ChangeFeed, List<InstanceChange>> concerned
+        OrderedDictionary<ServiceFeed, List<InstanceChange>> concerned
     )
     {
         var (before, after) = write;
@@ -227,14 +227,14 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
     /// </summary>
     private int DistributeGateway(
         GatewayChanges gateway,
-        OrderedDictionary<ChangeFeed, List<InstanceChange>> concerned,
+        OrderedDictionary<ServiceFeed, List<InstanceChange>> concerned,
         List<RecordWrite<CheckServiceNode>> followed
     )
     {
         var feeds =
             gateway
                 .Services?.Select(name => _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, name, peer: "")))
-                .OfType<ChangeFeed>()
+                .OfType<ServiceFeed>()
             ?? _feeds.Values.Where(static feed => feed.Subject is { IsConnect: true, Peer: "" });
         var count = 0;
         foreach (var feed in feeds)
@@ -251,8 +251,8 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
     }
 
     private static void Add(
-        OrderedDictionary<ChangeFeed, List<InstanceChange>> concerned,
-        ChangeFeed feed,
+        OrderedDictionary<ServiceFeed, List<InstanceChange>> concerned,
+        ServiceFeed feed,
         InstanceChange change
     )
     {
@@ -264,7 +264,7 @@ internal sealed class ChangeFeeds(StateStore store, long memoryBytes, TimeProvid
         changes.Add(change);
     }
 
-    private ChangeFeed? FeedOf(CheckServiceNode instance, string? name, bool isConnect) =>
+    private ServiceFeed? FeedOf(CheckServiceNode instance, string? name, bool isConnect) =>
         name is null
             ? null
             : _feeds.GetValueOrDefault(new FeedSubject(isConnect, name, instance.Service?.PeerName ?? ""));

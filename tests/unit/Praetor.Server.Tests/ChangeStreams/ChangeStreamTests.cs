@@ -1,16 +1,16 @@
 using Praetor.Foundation.Storage;
 using Praetor.Model.Acl;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Journal;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 using Praetor.Model.Versions;
 using Praetor.Server.Tests.Running;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
-namespace Praetor.Server.Tests.Subscriptions;
+namespace Praetor.Server.Tests.ChangeStreams;
 
 /// <summary>The decisions of one server. <c>StreamScenario</c> tests several servers under faults.</summary>
 public sealed class ChangeStreamTests
@@ -30,7 +30,7 @@ public sealed class ChangeStreamTests
         },
     };
 
-    private static readonly ChangeRequest First = new()
+    private static readonly ChangeStreamRequest First = new()
     {
         Token = Root,
         Prefix = "app/",
@@ -92,7 +92,7 @@ public sealed class ChangeStreamTests
 
             var replies = await waiting;
             Assert.Same(replies[0].Changes![0], replies[1].Changes![0]);
-            Assert.True(_world.Now - began < ChangeRequest.WaitMax);
+            Assert.True(_world.Now - began < ChangeStreamRequest.WaitMax);
         });
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class ChangeStreamTests
             var ahead = request with { Cursor = request.Cursor! with { Index = 1000 } };
 
             Assert.Equal(ResetReasons.Permissions, (await ReadAsync(server, request with { Prefix = "a" })).Reset);
-            Assert.Equal(RpcErrorCode.NotReady, (await server.TryAsync(ChangeMethods.Read, ahead)).Error?.Code);
+            Assert.Equal(RpcErrorCode.NotReady, (await server.TryAsync(ChangeStreamMethods.Read, ahead)).Error?.Code);
         });
 
     [Fact]
@@ -172,7 +172,7 @@ public sealed class ChangeStreamTests
 
             Assert.Single((await ReadAsync(server, full)).Changes!);
             Assert.Null((await ReadAsync(server, limited)).Changes);
-            var denied = await server.TryAsync(ChangeMethods.Read, limited with { Prefix = "" });
+            var denied = await server.TryAsync(ChangeStreamMethods.Read, limited with { Prefix = "" });
             Assert.Equal(RpcErrorCode.PermissionDenied, denied.Error?.Code);
         });
 
@@ -180,10 +180,10 @@ public sealed class ChangeStreamTests
     public void Token_without_permissions_cannot_switch_the_history_on() =>
         Run(async server =>
         {
-            var anonymous = new ChangeRequest { Service = "consul" };
+            var anonymous = new ChangeStreamRequest { Service = "consul" };
             Assert.Equal(
                 RpcErrorCode.PermissionDenied,
-                (await server.TryAsync(ChangeMethods.Read, anonymous)).Error?.Code
+                (await server.TryAsync(ChangeStreamMethods.Read, anonymous)).Error?.Code
             );
 
             await ReadAsync(server, First);
@@ -191,14 +191,14 @@ public sealed class ChangeStreamTests
         });
 
     [Fact]
-    [FuzzTarget(typeof(ChangeCursor))]
+    [FuzzTarget(typeof(ChangeStreamCursor))]
     public void Decoder_survives_broken_cursors() =>
         DecoderFuzz.RunTexts(
             ["41-3f9c20d1b7a6e845-5be1c07a9d3f2e84", "18446744073709551615-1-0"],
             static text =>
             {
-                var cursor = ChangeCursor.Parse(text);
-                Assert.Equal(cursor, ChangeCursor.Parse(cursor?.ToText() ?? ""));
+                var cursor = ChangeStreamCursor.Parse(text);
+                Assert.Equal(cursor, ChangeStreamCursor.Parse(cursor?.ToText() ?? ""));
                 return cursor is not null;
             }
         );
@@ -208,7 +208,7 @@ public sealed class ChangeStreamTests
         Run(async server =>
         {
             var request = await ContinueAsync(server, First);
-            var waiting = server.TryAsync(ChangeMethods.Read, request);
+            var waiting = server.TryAsync(ChangeStreamMethods.Read, request);
             await server.CallAsync(VersionMethods.Hold, new() { Token = Root, IsHeld = true });
             Assert.Equal(RpcErrorCode.UnknownMethod, (await waiting).Error?.Code);
 
@@ -220,7 +220,7 @@ public sealed class ChangeStreamTests
     public async Task Cursor_survives_a_restart_from_a_snapshot_but_not_a_rebuilt_cluster()
     {
         var disk = new MemoryDisk();
-        ChangeRequest request;
+        ChangeStreamRequest request;
         byte[] archive;
         await using (var server = await StartAsync(disk, seed: 1))
         {
@@ -275,12 +275,12 @@ public sealed class ChangeStreamTests
         );
 
     /// <summary>Overwrites a secret and runs the test. A cursor from before the secret must then be useless.</summary>
-    private void RunWithRestart(Func<RunningServer, ChangeRequest, Task> test) =>
+    private void RunWithRestart(Func<RunningServer, ChangeStreamRequest, Task> test) =>
         _world.Run(
             async () =>
             {
                 var disk = new MemoryDisk();
-                ChangeRequest old;
+                ChangeStreamRequest old;
                 await using (var server = await RunningServer.StartAsync(_world, disk, Settings))
                 {
                     await server.AwaitFirstRoundAsync(Root);
@@ -309,10 +309,10 @@ public sealed class ChangeStreamTests
             TimeSpan.FromMinutes(5)
         );
 
-    private static Task<ChangeReply> ReadAsync(RunningServer server, ChangeRequest request) =>
-        server.CallAsync(ChangeMethods.Read, request);
+    private static Task<ChangeStreamReply> ReadAsync(RunningServer server, ChangeStreamRequest request) =>
+        server.CallAsync(ChangeStreamMethods.Read, request);
 
-    private static async Task<ChangeRequest> ContinueAsync(RunningServer server, ChangeRequest request) =>
+    private static async Task<ChangeStreamRequest> ContinueAsync(RunningServer server, ChangeStreamRequest request) =>
         request.ContinueAfter(await ReadAsync(server, request));
 
     private static Task<bool> PutAsync(RunningServer server, string key, int length = 1) =>

@@ -1,14 +1,14 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Bytes;
-using Praetor.Model.Subscriptions;
+using Praetor.Model.ChangeStreams;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>Builds the reply that follows a cursor, from a window that begins at the cursor. It never waits.</summary>
 /// <param name="changeBytesMax">A larger change resets the stream.</param>
 internal readonly struct HistoryReader<T>(
     HistoryWindow<T> window,
-    StreamSubject<T> subject,
+    ChangeStreamSubject<T> subject,
     Authorizer permissions,
     long changeBytesMax
 )
@@ -20,7 +20,7 @@ internal readonly struct HistoryReader<T>(
 
     private readonly ulong _scope = subject.ComputeScope(permissions);
 
-    public ChangeReply Read(ChangeCursor? cursor, ByteString stateAfter)
+    public ChangeStreamReply Read(ChangeStreamCursor? cursor, ByteString stateAfter)
     {
         if (cursor is null or { Scope: 0 })
         {
@@ -45,13 +45,13 @@ internal readonly struct HistoryReader<T>(
         return stateAfter.IsEmpty ? ReadChanges() : ReadPage(cursor.Index, stateAfter, window.First);
     }
 
-    private ChangeReply Reset(string reason) =>
+    private ChangeStreamReply Reset(string reason) =>
         ReadPage(window.Index, after: default, later: null) with
         {
             Reset = reason,
         };
 
-    private ChangeReply ReadChanges()
+    private ChangeStreamReply ReadChanges()
     {
         List<ChangeSet>? changes = null;
         var index = window.Index;
@@ -128,7 +128,7 @@ internal readonly struct HistoryReader<T>(
     /// that no server has to keep an old state for a slow client, and any server can send the next page.
     /// </summary>
     /// <param name="later">The first entry after the index.</param>
-    private ChangeReply ReadPage(ulong index, ByteString after, HistoryEntry<T>? later)
+    private ChangeStreamReply ReadPage(ulong index, ByteString after, HistoryEntry<T>? later)
     {
         var (page, last) = TakePage(subject.Range.ListAfter(window.View, after));
         if (FindReplaced(later, after, last) is { Count: > 0 } records)

@@ -3,15 +3,15 @@ using Praetor.Http.Catalog;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Kv;
 using Praetor.Model.Catalog;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 
-namespace Praetor.Http.Subscriptions;
+namespace Praetor.Http.ChangeStreams;
 
 /// <summary>Converts the replies of a server to the events of docs/reference/change-stream.md.</summary>
 /// <param name="translates">Whether instances get their WAN addresses.</param>
-internal sealed class ChangeEventWriter(ApiExchange exchange, bool translates)
+internal sealed class ChangeStreamWriter(ApiExchange exchange, bool translates)
 {
     // A larger change is encoded for each client, so that its values can be sent in pieces.
     private const int SharedBytesMax = 16 * 1024;
@@ -19,7 +19,7 @@ internal sealed class ChangeEventWriter(ApiExchange exchange, bool translates)
     // A small cache is enough, because all clients that are up to date need an entry at the same moment.
     private static readonly EncodedOnce<DirEntry> ChangedEntries = new(static it => it, bytesMax: 512 * 1024);
 
-    public async ValueTask SendAsync(ChangeReply reply)
+    public async ValueTask SendAsync(ChangeStreamReply reply)
     {
         if (reply.State is { } page)
         {
@@ -54,7 +54,7 @@ internal sealed class ChangeEventWriter(ApiExchange exchange, bool translates)
         return exchange.SendEventsAsync();
     }
 
-    private async ValueTask WriteStateAsync(ChangeReply reply, ChangeSet page)
+    private async ValueTask WriteStateAsync(ChangeStreamReply reply, ChangeSet page)
     {
         var cursor = reply.CreateCursor(reply.Index);
         if (reply.Reset.Length > 0)
@@ -150,7 +150,7 @@ internal sealed class ChangeEventWriter(ApiExchange exchange, bool translates)
         return json;
     }
 
-    private void End(Utf8JsonWriter json, ChangeCursor? cursor)
+    private void End(Utf8JsonWriter json, ChangeStreamCursor? cursor)
     {
         json.WriteEndObject();
         exchange.EndEvent(cursor?.ToText());

@@ -4,7 +4,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.State;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>
 /// The change streams that wait for a write, by service and by KV prefix. Guarded by the lock of

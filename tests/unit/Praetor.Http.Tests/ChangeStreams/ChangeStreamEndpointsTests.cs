@@ -1,17 +1,17 @@
 using System.Net;
 using Praetor.Foundation.Text;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 using Xunit;
 
-namespace Praetor.Http.Tests.Subscriptions;
+namespace Praetor.Http.Tests.ChangeStreams;
 
-public sealed class ChangeEndpointsTests
+public sealed class ChangeStreamEndpointsTests
 {
     [Fact]
     public async Task Replies_become_events_with_one_line_of_data()
     {
-        var reply = new ChangeReply
+        var reply = new ChangeStreamReply
         {
             Index = 7,
             Epoch = 0xe,
@@ -84,7 +84,7 @@ public sealed class ChangeEndpointsTests
             """,
             await agent.Client.GetStringAsync("/v1/praetor/watch?prefix=&cursor=1-e-f&pretty")
         );
-        Assert.Equal([5UL, 7, 7, 10, 11], agent.Requests.OfType<ChangeRequest>().Select(static it => it.Cursor!.Index));
+        Assert.Equal([5UL, 7, 7, 10, 11], agent.Requests.OfType<ChangeStreamRequest>().Select(static it => it.Cursor!.Index));
     }
 
     [Theory]

@@ -26,9 +26,9 @@ internal readonly record struct FeedSubject
 /// <summary>
 /// The changes of one subject for all its subscribers. They form a list that each subscriber walks at its own speed: an
 /// entry is freed when the slowest has passed it, or was dropped for being too far behind. Guarded by the lock of
-/// <see cref="ChangeFeeds"/>, except where noted.
+/// <see cref="ServiceFeeds"/>, except where noted.
 /// </summary>
-internal sealed class ChangeFeed(FeedSubject subject)
+internal sealed class ServiceFeed(FeedSubject subject)
 {
     private volatile FeedEntry _newest = FeedEntry.NewFirst();
 
@@ -75,12 +75,12 @@ internal sealed class ChangeFeed(FeedSubject subject)
 /// One subscriber's position in a feed. It must be the subscriber's only reference to an entry or a snapshot. An entry
 /// keeps all later entries in memory, and a snapshot keeps records that the state has replaced. Thread-safe.
 /// </summary>
-internal sealed class FeedCursor(ChangeFeed feed)
+internal sealed class FeedCursor(ServiceFeed feed)
 {
     private FeedEntry? _position = feed.Newest;
     private IEnumerator<CheckServiceNode>? _instances;
 
-    public ChangeFeed Feed => feed;
+    public ServiceFeed Feed => feed;
 
     /// <summary>The last entry that the subscriber has taken; null after it was dropped.</summary>
     public FeedEntry? Position => Volatile.Read(ref _position);

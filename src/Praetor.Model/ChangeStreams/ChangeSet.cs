@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 
-namespace Praetor.Model.Subscriptions;
+namespace Praetor.Model.ChangeStreams;
 
 /// <summary>The records of one event of the change stream.</summary>
 [WireRecord]

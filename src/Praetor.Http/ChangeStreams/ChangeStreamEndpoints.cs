@@ -2,16 +2,16 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Readers;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
-using Praetor.Model.Subscriptions;
+using Praetor.Model.ChangeStreams;
 using Praetor.ServerCalls.Readers;
 
-namespace Praetor.Http.Subscriptions;
+namespace Praetor.Http.ChangeStreams;
 
 /// <summary>
 /// The change stream: <c>/v1/praetor/watch</c>. The agent requests the next part from a server only when it has sent
 /// the previous part, so a slow client has no queue.
 /// </summary>
-internal sealed class ChangeEndpoints(ApiAgent agent)
+internal sealed class ChangeStreamEndpoints(ApiAgent agent)
 {
     // Ignoring one of these would send other records than the client expects.
     private static readonly string[] Unsupported = ["filter", "passing", "tag", "node-meta", "peer", "consistent"];
@@ -42,28 +42,28 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
 
         var header = exchange.RequestHeaders["Last-Event-ID"].ToString();
         var cursor = header.Length > 0 ? header : query.Get("cursor");
-        var request = new ChangeRequest
+        var request = new ChangeStreamRequest
         {
             Datacenter = ReadOptions.GetDatacenter(query, agent.Datacenter),
             Token = exchange.Token,
             AllowStale = true,
             Service = query.Get("service"),
             Prefix = query.Get("prefix"),
-            Cursor = ChangeCursor.Parse(cursor),
+            Cursor = ChangeStreamCursor.Parse(cursor),
         };
         return cursor.Length > 0 && request.Cursor is null
             ? exchange.RespondBadRequestAsync("Invalid cursor. Pass the id of an event, or no cursor")
             : StreamAsync(exchange, request);
     }
 
-    private async ValueTask StreamAsync(ApiExchange exchange, ChangeRequest first)
+    private async ValueTask StreamAsync(ApiExchange exchange, ChangeStreamRequest first)
     {
         using var reader = agent.Process.Reads.Hold(
             first.Service.Length > 0
                 ? ReaderEndpoints.CreateRead(exchange, ReadSubject.Service, first.Service)
                 : ReaderEndpoints.CreateRead(exchange, ReadSubject.Prefix, first.Prefix)
         );
-        var events = new ChangeEventWriter(exchange, agent.TranslatesFor(exchange));
+        var events = new ChangeStreamWriter(exchange, agent.TranslatesFor(exchange));
         for (var request = first; request is not null; )
         {
             request = await SendNextAsync(exchange, events, request);
@@ -75,13 +75,13 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
     }
 
     /// <summary>Returns the next request, or null after an error.</summary>
-    private async ValueTask<ChangeRequest?> SendNextAsync(
+    private async ValueTask<ChangeStreamRequest?> SendNextAsync(
         ApiExchange exchange,
-        ChangeEventWriter events,
-        ChangeRequest request
+        ChangeStreamWriter events,
+        ChangeStreamRequest request
     )
     {
-        var result = await agent.Server.CallAsync(ChangeMethods.Read, request, exchange.Aborted);
+        var result = await agent.Server.CallAsync(ChangeStreamMethods.Read, request, exchange.Aborted);
         if ((result.Error ?? exchange.HoldEvents(Measure(result.Value))) is { } error)
         {
             await (exchange.HasStarted ? events.SendErrorAsync(error) : exchange.RespondWithErrorAsync(error));
@@ -103,6 +103,6 @@ internal sealed class ChangeEndpoints(ApiAgent agent)
     }
 
     /// <summary>A local reply counts too, because a slow client keeps its records after the history drops them.</summary>
-    private static long Measure(ChangeReply reply) =>
+    private static long Measure(ChangeStreamReply reply) =>
         reply.State?.Bytes ?? reply.Changes?.Sum(static it => it.Bytes) ?? 0;
 }

@@ -3,11 +3,11 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 
-namespace Praetor.Model.Subscriptions;
+namespace Praetor.Model.ChangeStreams;
 
 /// <summary>Requests the part of a change stream that follows a cursor.</summary>
 [WireRecord]
-public sealed partial record ChangeRequest : QueryOptions, IServerRequest
+public sealed partial record ChangeStreamRequest : QueryOptions, IServerRequest
 {
     /// <summary>How long a server waits for a change. This is also the interval of the heartbeats.</summary>
     public static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
@@ -22,13 +22,13 @@ public sealed partial record ChangeRequest : QueryOptions, IServerRequest
     public ByteString Prefix { get; init; }
 
     /// <summary>What the client has received. It is null for a new client.</summary>
-    public ChangeCursor? Cursor { get; init; }
+    public ChangeStreamCursor? Cursor { get; init; }
 
-    /// <summary>The <see cref="ChangeReply.StateAfter"/> of the previous reply.</summary>
+    /// <summary>The <see cref="ChangeStreamReply.StateAfter"/> of the previous reply.</summary>
     public ByteString StateAfter { get; init; }
 
     /// <summary>Returns the request for the part that follows a reply. That request may block.</summary>
-    public ChangeRequest ContinueAfter(ChangeReply reply) =>
+    public ChangeStreamRequest ContinueAfter(ChangeStreamReply reply) =>
         this with
         {
             Cursor = reply.CreateCursor(reply.Index),

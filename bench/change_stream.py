@@ -2,7 +2,7 @@
 """One value of 100 bytes changes under a large prefix: the change stream beside etcd's gRPC watch and blocking queries.
 
     micromamba create -y -p "$PWD/artifacts/programs/etcd" -c conda-forge etcd
-    bench/watch.py BINARY [--etcd PROGRAM] [--keys N] [--watchers N] [--queries N] [--rounds N]
+    bench/change_stream.py BINARY [--etcd PROGRAM] [--keys N] [--watchers N] [--queries N] [--rounds N]
 
 Prints the bytes for each watcher, and the time from sending the write until the last watcher has the value. Each system is one server on disk.
 Each watcher has its own connection, and is up to date before the write. The stream and etcd take turns, so that the host's drift affects both.

@@ -3,11 +3,11 @@ using Praetor.Acl.Tokens;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
+using Praetor.Model.ChangeStreams;
 using Praetor.Model.Rpc;
-using Praetor.Model.Subscriptions;
 using Praetor.Server.Requests;
 
-namespace Praetor.Server.Subscriptions;
+namespace Praetor.Server.ChangeStreams;
 
 /// <summary>Serves the change stream from this server's history, one reply for each call.</summary>
 /// <remarks>
@@ -15,12 +15,12 @@ namespace Praetor.Server.Subscriptions;
 /// 2. It builds the reply, and starts again if the token's rules have changed meanwhile.
 /// 3. If the reply is empty and the request may block, the server waits for a write to the subject and starts again.
 /// </remarks>
-internal sealed class ChangeHandlers(
+internal sealed class ChangeStreamHandlers(
     ChangeStreamHistory history,
     HistoryEpochs epochs,
     RaftNode raft,
     TokenResolver tokens,
-    ChangeMetrics metrics,
+    ChangeStreamMetrics metrics,
     TimeProvider time,
     CancellationToken stopping
 )
@@ -38,7 +38,7 @@ internal sealed class ChangeHandlers(
 
     public void AddTo(MethodTable table) =>
         table.Add(
-            ChangeMethods.Read,
+            ChangeStreamMethods.Read,
             ServedBy.Leader,
             (request, caller, cancellationToken) =>
                 request.Service.Length > 0
@@ -58,16 +58,16 @@ internal sealed class ChangeHandlers(
                     )
         );
 
-    private async ValueTask<RpcResult<ChangeReply>> ReadAsync<T>(
-        ChangeHistory<T> table,
-        StreamSubject<T> subject,
-        ChangeRequest request,
+    private async ValueTask<RpcResult<ChangeStreamReply>> ReadAsync<T>(
+        TableHistory<T> table,
+        ChangeStreamSubject<T> subject,
+        ChangeStreamRequest request,
         Authorizer permissions,
         CancellationToken cancellationToken
     )
         where T : class
     {
-        using var deadline = new ResettableTimeout(ChangeRequest.WaitMax, time, cancellationToken);
+        using var deadline = new ResettableTimeout(ChangeStreamRequest.WaitMax, time, cancellationToken);
         using var stopped = stopping.Register(() => deadline.Restart(TimeSpan.Zero));
         var cursor = request.Cursor;
         var indexMin = cursor?.Index ?? 0;
@@ -120,7 +120,7 @@ internal sealed class ChangeHandlers(
 
         return Stopping;
 
-        ChangeReply? TryRead() =>
+        ChangeStreamReply? TryRead() =>
             history.FindWindow(table, cursor?.Index ?? 0) is { } window && window.Index >= indexMin
                 ? new HistoryReader<T>(window, subject, permissions, history.ChangeBytesMax).Read(
                     cursor,
@@ -131,8 +131,8 @@ internal sealed class ChangeHandlers(
 
     /// <summary>Performs step 1, and returns the index that the server had to reach.</summary>
     private async ValueTask<RpcResult<ulong>> CatchUpAsync<T>(
-        ChangeHistory<T> table,
-        ChangeRequest request,
+        TableHistory<T> table,
+        ChangeStreamRequest request,
         Authorizer permissions,
         CancellationToken cancellationToken
     )
@@ -159,7 +159,7 @@ internal sealed class ChangeHandlers(
         }
 
         var began = time.GetTimestamp();
-        while (time.GetElapsedTime(began) < ChangeRequest.WaitMax && !stopping.IsCancellationRequested)
+        while (time.GetElapsedTime(began) < ChangeStreamRequest.WaitMax && !stopping.IsCancellationRequested)
         {
             history.ConfirmEpoch(epoch, leaderIndex);
             if (history.FindWindow(table, index)?.Index >= index)
