@@ -10,7 +10,7 @@ namespace Praetor.Consensus.Tests.Identity;
 /// <summary>The codec and the sender check of a server whose configuration has the servers a, b and c.</summary>
 internal sealed class CheckedServer : IRaftPeers
 {
-    public static readonly ServerConfiguration Group = new([
+    public static readonly ServerConfiguration RaftPeers = new([
         .. "abc".Select(static it => new RaftServer(new($"{it}"), $"{it}:8300", Suffrage.Voter)),
     ]);
 
@@ -57,7 +57,7 @@ internal sealed class CheckedServer : IRaftPeers
             Snapshot = default,
             SnapshotTerm = default,
             LastContact = null,
-            Configuration = HasLog ? Group : ServerConfiguration.Empty,
+            Configuration = HasLog ? RaftPeers : ServerConfiguration.Empty,
             ConfigurationIndex = default,
         };
 }
