@@ -416,7 +416,8 @@ suite() {
   [ "$failed" -eq 0 ] || echo "[FAIL] $failed in $*" >>"$run/failures"
 }
 
-# pytest ARGUMENT...: counts the tests from pytest's last line. A skip, an expected failure and a run without tests count as failures.
+# pytest ARGUMENT...: counts the tests from pytest's last line. A skip and a run without tests count as failures.
+# An expected failure, which docs/known-issues.md must list, counts neither as passed nor as failed.
 pytest() {
   local out status=0 passed failed level=(-m "not full")
   if is_full; then level=(); fi
@@ -425,7 +426,7 @@ pytest() {
   out=$(mktemp -p "$run")
   artifacts/programs/pytest/bin/pytest --color=no "${level[@]}" "$@" 2>&1 | tee "$out" || status=$?
   read -r passed failed < <(tail -n 1 "$out" | awk '{
-    for (i = 2; i <= NF; i++) if ($i ~ /^passed/) passed += $(i - 1); else if ($i ~ /^(x?failed|error|skipped)/) failed += $(i - 1)
+    for (i = 2; i <= NF; i++) if ($i ~ /^passed/) passed += $(i - 1); else if ($i ~ /^(failed|error|skipped)/) failed += $(i - 1)
   } END { print passed + 0, failed + 0 }')
   sed -nE 's/^(FAILED|ERROR|SKIPPED) /[FAIL] /p' "$out" >>"$run/failures"
   if [ "$failed" -eq 0 ] && [ "$status" -ne 0 ]; then

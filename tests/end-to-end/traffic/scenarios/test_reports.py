@@ -221,7 +221,7 @@ def test_reported_early_responses_http2(mesh):
 
     # The library h2 resets a stream again, with STREAM_CLOSED, for each DATA frame that was already in flight.
     # RFC 9113, section 5.1, says to discard those frames, so this application omits the second reset.
-    # A second reset can make the proxy lose the response. docs/compatibility/proxy.md describes that defect.
+    # A second reset can make the proxy lose the response. The next test shows that defect.
     # The pattern is one frame: length 4, type 3 (RST_STREAM), no flags, any stream, and error code 5 (STREAM_CLOSED).
     second_reset = re.compile(rb"\0\0\x04\x03\0.{4}\0\0\0\x05", re.DOTALL)
 
@@ -256,6 +256,39 @@ def test_reported_early_responses_http2(mesh):
     assert count_responses("/fails") == {(503, b"upstream", None): 100}, (
         "a reset without a response is not the client's fault"
     )
+
+
+class LostResponseError(AssertionError):
+    """Only this failure is expected. A failure of the test's setup still counts."""
+
+
+@pytest.mark.xfail(raises=LostResponseError, strict=True, reason="docs/known-issues.md: a lost early HTTP/2 response")
+def test_early_http2_response_survives_a_second_reset(mesh):
+    """The application follows its reset with a second one, as the library h2 does if the request's body is in flight.
+
+    The HTTP client of .NET then discards the complete response, in about nine of ten attempts.
+    """
+
+    def reject(sock):
+        link = Link(sock, client=False)
+        while data := sock.recv(65536):
+            second_resets = b""
+            for event in link.take(data):
+                if isinstance(event, h2.events.RequestReceived):
+                    link.h2.send_headers(event.stream_id, [(":status", "413")])
+                    link.h2.send_data(event.stream_id, b"no", end_stream=True)
+                    if not event.stream_ended:
+                        link.h2.reset_stream(event.stream_id, 0)
+                        # Length 4, type 3 (RST_STREAM), no flags, the stream, and the error code 5 (STREAM_CLOSED).
+                        second_resets += b"\0\0\4\3\0" + event.stream_id.to_bytes(4, "big") + b"\0\0\0\5"
+            sock.sendall(link.h2.data_to_send() + second_resets)
+
+    agent, api, port = mesh.start_pair("http2", tcp=reject)
+    mesh.wait_for_outcome(port, 413)
+    client = port.connect_http2()
+    replies = [client.finish(client.start("/", {}, "POST", b"a", end=False)) for _ in range(100)]
+    if lost := sum((reply.status, reply.body, reply.error) != (413, b"no", None) for reply in replies):
+        raise LostResponseError(f"{lost} of 100 early responses were lost")
 
 
 def test_reported_routes(mesh):
