@@ -6,7 +6,7 @@ internal static class Plot
     private static readonly string[] Colors = ["#1f77b4", "#d62728", "#2ca02c"];
 
     /// <param name="curves">For each size, the sorted milliseconds of its proxies.</param>
-    public static string Of(IReadOnlyList<double[]> curves)
+    public static string RenderSvg(IReadOnlyList<double[]> curves)
     {
         var longest = curves.Max(static it => it[^1]);
         var lines = curves.Select(

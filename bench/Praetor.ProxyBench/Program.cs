@@ -19,5 +19,5 @@ foreach (
     curves.Add(await mesh.MeasureAsync());
 }
 
-await File.WriteAllTextAsync(plot, Plot.Of(curves));
+await File.WriteAllTextAsync(plot, Plot.RenderSvg(curves));
 return 0;

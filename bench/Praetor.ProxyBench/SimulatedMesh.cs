@@ -84,7 +84,7 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
                 "change of one intention",
                 ".Listener",
                 Instances,
-                () => SetIntentionsAsync("s0", [.. CallersOf(0), $"caller-{port}"])
+                () => SetIntentionsAsync("s0", [.. ListCallers(0), $"caller-{port}"])
             );
             times = await TimeAsync(
                 "change of the common service",
@@ -129,7 +129,7 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
         for (var at = 0; at < Proxies; at++)
         {
             var channel = XdsCall.ChannelTo(_agent);
-            var call = new XdsCall(channel, isTransparent ? TokenOf(at) : null);
+            var call = new XdsCall(channel, isTransparent ? FormatToken(at) : null);
             var node = new Node
             {
                 Id = $"s{at % _services}-proxy",
@@ -150,12 +150,12 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
         }
     }
 
-    private static string TokenOf(int proxy) => $"00000000-0000-0000-0001-{proxy:d12}";
+    private static string FormatToken(int proxy) => $"00000000-0000-0000-0001-{proxy:d12}";
 
     private Task AddTokenAsync(int proxy) =>
         _agent.PutAsync(
             "/v1/acl/token",
-            $$"""{"SecretID": "{{TokenOf(proxy)}}", "ServiceIdentities": [{"ServiceName": "s{{proxy % _services}}"}]}"""
+            $$"""{"SecretID": "{{FormatToken(proxy)}}", "ServiceIdentities": [{"ServiceName": "s{{proxy % _services}}"}]}"""
         );
 
     private async Task AddIntentionsAsync()
@@ -163,11 +163,11 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
         await SetIntentionsAsync(Common, ["*"]);
         for (var service = 0; service < _services; service++)
         {
-            await SetIntentionsAsync($"s{service}", CallersOf(service));
+            await SetIntentionsAsync($"s{service}", ListCallers(service));
         }
     }
 
-    private IEnumerable<string> CallersOf(int service) =>
+    private IEnumerable<string> ListCallers(int service) =>
         isTransparent ? Enumerable.Range(1, Upstreams).Select(it => $"s{(service + _services - it) % _services}") : [];
 
     private Task SetIntentionsAsync(string destination, IEnumerable<string> sources)

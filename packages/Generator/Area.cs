@@ -54,7 +54,7 @@ internal sealed record Area(string Property, string Class, string Prefixes, stri
     ];
 
     /// <summary>The longest prefix decides.</summary>
-    public static Area Of(string path) =>
+    public static Area FindByPath(string path) =>
         All.SelectMany(area => area.Prefixes.Split(' ').Select(prefix => (area, prefix)))
             .Where(it => path.StartsWith($"/v1/{it.prefix}", StringComparison.Ordinal))
             .OrderByDescending(it => it.prefix.Length)

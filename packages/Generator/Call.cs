@@ -50,13 +50,13 @@ internal sealed class Call
     public string CommonOptions => _isQuery ? "QueryOptions" : "RequestOptions";
 
     public string OwnOptions =>
-        $"{_method.ValueOf("options") ?? Names.Pascal(_method.Operation.Text("operationId"))}Options";
+        $"{_method.FindOption("options") ?? Names.Pascal(_method.Operation.Text("operationId"))}Options";
 
     /// <summary>
     /// Whether the signature names <see cref="OwnOptions"/>. A released method that gets its first optional parameter
     /// keeps its signature, and accepts the new class because that class derives from <see cref="CommonOptions"/>.
     /// </summary>
-    public bool DeclaresOwnOptions => _method.Has("options") || _method.ValueOf("options") is not null;
+    public bool DeclaresOwnOptions => _method.Has("options") || _method.FindOption("options") is not null;
 
     /// <summary>The parameters of the common options that the endpoint has.</summary>
     public IEnumerable<string> CommonParameters =>
@@ -125,7 +125,7 @@ internal sealed class Call
         {
             if (parameters.Find(it => it.Text("in") == "path" && segment == $"{{{it.Text("name")}}}") is { } parameter)
             {
-                var name = parameter.Text("name") is "query" ? "id" : Names.OfParameter(parameter.Text("name"));
+                var name = parameter.Text("name") is "query" ? "id" : Names.ToParameterName(parameter.Text("name"));
                 _parameters.Add(new("string", name, parameter.Text("description")));
                 _request.Add($".For({name})");
             }
@@ -169,10 +169,10 @@ internal sealed class Call
         {
             "ttl" => "TimeSpan",
             "expires-at" => "DateTimeOffset",
-            _ => _models.TypeOf(parameter["schema"]!, isSent: true, Endpoint),
+            _ => _models.ResolveType(parameter["schema"]!, isSent: true, Endpoint),
         };
         var isRequired = (bool?)parameter["required"] == true || _method.Lists("require", key);
-        var name = Names.OfParameter(key) + (parameter["schema"]!.Type() == "array" ? "s" : "");
+        var name = Names.ToParameterName(key) + (parameter["schema"]!.Type() == "array" ? "s" : "");
         var description = parameter.Text("description");
         if (isRequired)
         {
@@ -211,7 +211,7 @@ internal sealed class Call
             _parameters.Add(new("ReadOnlyMemory<byte>", bytes, "The request body, which can be empty."));
             _request.Add($".WithBytes({bytes})");
         }
-        else if (_method.ValueOf("wrap") is { } wrapped)
+        else if (_method.FindOption("wrap") is { } wrapped)
         {
             var field = wrapped.TrimEnd('?');
             var description = OpenApi.Schema(schema.Reference()!)["properties"]![field]!.Text("description");
@@ -230,15 +230,15 @@ internal sealed class Call
         else
         {
             var type =
-                _method.ValueOf("body")
-                ?? _models.TypeOf(
+                _method.FindOption("body")
+                ?? _models.ResolveType(
                     schema,
                     isSent: true,
                     $"The input of the operation \"{_method.Operation.Text("summary")}\"."
                 );
             _models.AddBodyType(type);
-            _parameters.Add(new(type, Names.OfBody(type), "The request body. Fields that are null are not sent."));
-            _request.Add($".WithJson({Names.OfBody(type)})");
+            _parameters.Add(new(type, Names.ToBodyName(type), "The request body. Fields that are null are not sent."));
+            _request.Add($".WithJson({Names.ToBodyName(type)})");
             if (_method.Has("dc-field"))
             {
                 _request.Add(".WithDatacenterField(Transport.Datacenter)");
@@ -246,7 +246,7 @@ internal sealed class Call
 
             if (_method.Has("cas"))
             {
-                _request.Add($".WithNumber(\"cas\", {Names.OfBody(type)}.ModifyIndex)");
+                _request.Add($".WithNumber(\"cas\", {Names.ToBodyName(type)}.ModifyIndex)");
             }
         }
     }
@@ -261,7 +261,7 @@ internal sealed class Call
             return (WriteResult, "Transport.WriteAsync(REQUEST,\n        cancellationToken);");
         }
 
-        if (_method.ValueOf("returns") is { } name)
+        if (_method.FindOption("returns") is { } name)
         {
             schema = new JsonObject { ["$ref"] = name };
         }
@@ -286,13 +286,13 @@ internal sealed class Call
             _request.Add(".WithHealthAsStatus()");
         }
 
-        if (_method.ValueOf("unwrap") is { } field)
+        if (_method.FindOption("unwrap") is { } field)
         {
             var inner = OpenApi.Schema(schema.Reference()!)["properties"]![field]!;
-            var innerType = _models.TypeOf(inner, isSent: false, usage);
+            var innerType = _models.ResolveType(inner, isSent: false, usage);
             var value = $"it.{Names.Pascal(field)}";
             var then = inner.FirstAlternative().Reference() is null ? value : $"ApiJson.Required({value})";
-            return (innerType, "QueryAsync", _models.EnvelopeOf(schema.Reference()!, field, innerType), then);
+            return (innerType, "QueryAsync", _models.AddEnvelope(schema.Reference()!, field, innerType), then);
         }
 
         // Running a query that does not exist is a failure, but reading an object that does not exist is not.
@@ -302,7 +302,7 @@ internal sealed class Call
             _request.Add(".OrNotFound()");
         }
 
-        var type = _models.TypeOf(schema, isSent: false, usage);
+        var type = _models.ResolveType(schema, isSent: false, usage);
         if (schema.Type() == "array")
         {
             var item = type["IReadOnlyList<".Length..^1];

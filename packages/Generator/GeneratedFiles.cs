@@ -28,7 +28,7 @@ public sealed class GeneratedFiles
     {
         if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_DOCS") == "1")
         {
-            File.WriteAllText(Repository.PathOf(path), text);
+            File.WriteAllText(Repository.ResolvePath(path), text);
         }
 
         Assert.True(Repository.Read(path) == text, $"{path} is out of date. Run eng/generate-client.sh.");

@@ -5,7 +5,7 @@ namespace Praetor.Packages.Generator;
 /// <summary>A method of the client: an operation, with its line of methods.txt if it has one.</summary>
 internal sealed record Method(string Verb, string Path, JsonNode Operation, string Name, string[] Options)
 {
-    public Area Area => ValueOf("area") is { } name ? Area.All.Single(it => it.Property == name) : Area.Of(Path);
+    public Area Area => FindOption("area") is { } name ? Area.All.Single(it => it.Property == name) : Area.FindByPath(Path);
 
     public bool IsSkipped => Name is "-Async";
 
@@ -36,8 +36,8 @@ internal sealed record Method(string Verb, string Path, JsonNode Operation, stri
 
     public bool Has(string option) => Options.Contains(option);
 
-    public string? ValueOf(string option) =>
+    public string? FindOption(string option) =>
         Options.Select(it => it.Split('=')).FirstOrDefault(it => it[0] == option)?.ElementAtOrDefault(1);
 
-    public bool Lists(string option, string item) => ValueOf(option)?.Split(',').Contains(item) ?? false;
+    public bool Lists(string option, string item) => FindOption(option)?.Split(',').Contains(item) ?? false;
 }

@@ -45,7 +45,7 @@ internal sealed class Model(string name, string summary)
         "ServiceRegistration.Name",
     ];
 
-    private readonly string _ownSource = Repository.HandWrittenPartOf(name);
+    private readonly string _ownSource = Repository.ReadHandWrittenPart(name);
 
     /// <summary>Whether requests contain the class. Its fields are then nullable, and null is not sent.</summary>
     public bool IsSent { get; set; }
@@ -60,7 +60,7 @@ internal sealed class Model(string name, string summary)
 
     public bool IsHandWritten(string field)
     {
-        var source = _ownSource + (Kind is null ? "" : Repository.HandWrittenPartOf("ConfigEntry"));
+        var source = _ownSource + (Kind is null ? "" : Repository.ReadHandWrittenPart("ConfigEntry"));
         return source.Contains($"JsonPropertyName(\"{field}\")", StringComparison.Ordinal)
             || Regex.IsMatch(source, $@"\n    public [^(\n]* {Names.Pascal(field)}(\n| {{| =>)");
     }
@@ -106,7 +106,7 @@ internal sealed class Model(string name, string summary)
             Required.Contains($"{name}.{field}")
             || (IsSent && schema.Text("description").Contains("field is required.", StringComparison.Ordinal));
         var isNullable = IsSent && !isRequired && !NeverNull.Contains(property) && !IsWord(type);
-        var empty = isNullable ? null : EmptyValueOf(type);
+        var empty = isNullable ? null : ChooseEmptyValue(type);
         var modifiers = isRequired ? "public required" : "public";
         if (IsSent && empty is "default")
         {
@@ -126,7 +126,7 @@ internal sealed class Model(string name, string summary)
     private static bool IsWord(string type) => Array.Exists(Words.All, it => it.Name == type);
 
     /// <summary>What an omitted field of a response means. Objects, times and durations have no such value.</summary>
-    private static string? EmptyValueOf(string type) =>
+    private static string? ChooseEmptyValue(string type) =>
         type.Split('<')[0] switch
         {
             "string" => "\"\"",

@@ -77,7 +77,7 @@ internal sealed class Models
         foreach (var name in OpenApi.Schema("ConfigEntry").Items("oneOf").Select(it => it.Reference()!))
         {
             var kind = OpenApi.Schema(name)["properties"]!["Kind"]!.Text("const");
-            var type = $"{Names.OfClass(name)}Entry";
+            var type = $"{Names.ToClassName(name)}Entry";
             _models[type] = new(type, $"A config entry of the kind `{kind}`.") { Kind = kind };
             _entries.Add((kind, type));
             Add(type, name, isSent: true, "");
@@ -86,12 +86,12 @@ internal sealed class Models
     }
 
     /// <summary>The usage describes where the schema appears. The first usage of a class becomes its summary.</summary>
-    public string TypeOf(JsonNode schema, bool isSent, string usage)
+    public string ResolveType(JsonNode schema, bool isSent, string usage)
     {
         schema = schema.FirstAlternative();
         if (schema.Reference() is { } name)
         {
-            return Add(Names.OfClass(name), name, isSent, usage);
+            return Add(Names.ToClassName(name), name, isSent, usage);
         }
 
         var item = $"One item of a collection. {usage}";
@@ -107,9 +107,9 @@ internal sealed class Models
             ("number", _) => "double",
             ("boolean", _) => "bool",
             ("string", _) => "string",
-            ("array", _) => $"IReadOnlyList<{TypeOf(schema["items"]!, isSent, item)}>",
+            ("array", _) => $"IReadOnlyList<{ResolveType(schema["items"]!, isSent, item)}>",
             ("object", _) when schema["additionalProperties"] is JsonObject { Count: > 0 } value =>
-                $"IReadOnlyDictionary<string, {TypeOf(value, isSent, item)}{(value["type"] is JsonArray ? "?" : "")}>",
+                $"IReadOnlyDictionary<string, {ResolveType(value, isSent, item)}{(value["type"] is JsonArray ? "?" : "")}>",
             ("object", _) when schema["properties"] is null => "JsonObject",
             ("", _) => "JsonElement",
             _ => throw new InvalidOperationException($"The generator has no C# type for {schema.GetPath()}."),
@@ -117,7 +117,7 @@ internal sealed class Models
     }
 
     /// <summary>Adds an internal class for a response of which a method returns only one field.</summary>
-    public string EnvelopeOf(string schema, string field, string fieldType)
+    public string AddEnvelope(string schema, string field, string fieldType)
     {
         _models.TryAdd(schema, new(schema, $"A response of which only `{field}` is used."));
         _models[schema].Fields[field] = (fieldType, OpenApi.Schema(schema)["properties"]![field]!);
@@ -188,14 +188,14 @@ internal sealed class Models
             // If merged schemas disagree about a field, the first one decides.
             if (model.Fields.TryGetValue(field, out var known))
             {
-                TypeOf(known.Schema, isSent, "");
+                ResolveType(known.Schema, isSent, "");
                 continue;
             }
 
             var meaning = value.Text("description").Split(". ")[0].TrimEnd('.');
             var fieldType =
                 Words.FindType($"{type}.{field}")
-                ?? TypeOf(value, isSent, $"{meaning}. See `{type}.{Names.Pascal(field)}`.");
+                ?? ResolveType(value, isSent, $"{meaning}. See `{type}.{Names.Pascal(field)}`.");
             if (!model.IsHandWritten(field))
             {
                 model.Fields[field] = (Durations.Contains($"{type}.{field}") ? "TimeSpan" : fieldType, value);

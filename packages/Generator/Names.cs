@@ -55,12 +55,12 @@ internal static partial class Names
         ["servicename"] = "serviceName",
     };
 
-    public static string OfClass(string schema) => Classes.GetValueOrDefault(schema, schema);
+    public static string ToClassName(string schema) => Classes.GetValueOrDefault(schema, schema);
 
     public static string GetProperty(string type, string field) =>
         (type, field) is ("CatalogNode", "Node") or ("ServiceInstance", "Service") ? "Name" : Pascal(field);
 
-    public static string OfParameter(string name) =>
+    public static string ToParameterName(string name) =>
         Parameters.GetValueOrDefault(name) ?? Camel(string.Concat(name.Split('-', '_').Select(Pascal)));
 
     /// <summary>For example, <c>TLSServerName</c> becomes <c>TlsServerName</c>, and <c>CAFile</c> stays.</summary>
@@ -77,7 +77,7 @@ internal static partial class Names
     public static string Camel(string name) => char.ToLowerInvariant(name[0]) + name[1..];
 
     /// <summary>For example, <c>AclToken</c> becomes <c>token</c>.</summary>
-    public static string OfBody(string type) => Camel(type[type.AsSpan().LastIndexOfAnyInRange('A', 'Z')..]);
+    public static string ToBodyName(string type) => Camel(type[type.AsSpan().LastIndexOfAnyInRange('A', 'Z')..]);
 
     [GeneratedRegex("[A-Z]{2,}s?(?![a-z])")]
     private static partial Regex Acronym();

@@ -22,7 +22,7 @@ internal static class OptionsClass
 
         var methods = calls.Select(it => $"`{it.Method.Area.Class}.{it.Method.Name}`");
         var properties = Regex
-            .Matches(Repository.HandWrittenPartOf(calls.Key), @"(\w+) \{ get; (set|init);")
+            .Matches(Repository.ReadHandWrittenPart(calls.Key), @"(\w+) \{ get; (set|init);")
             .Select(it => it.Groups[1].Value)
             .Concat(options.Select(it => it.Name))
             .ToList();

@@ -47,17 +47,17 @@ public static class PraetorBuilderExtensions
             )
             .WithArgs(
                 "-http-port",
-                PortOf("http"),
+                GetPort("http"),
                 "-server-port",
-                PortOf("server"),
+                GetPort("server"),
                 "-serf-lan-port",
-                PortOf("serf-lan")
+                GetPort("serf-lan")
             )
             .WithUrls(context => context.Urls.RemoveAll(it => it.Endpoint?.EndpointName is "server" or "serf-lan"))
             .WithUrlForEndpoint("http", link => (link.Url, link.DisplayText) = ("/ui/", "Web UI"))
             .WithHttpHealthCheck("/v1/catalog/nodes");
 
-        object PortOf(string endpoint) => resource.GetEndpoint(endpoint).Property(EndpointProperty.TargetPort);
+        object GetPort(string endpoint) => resource.GetEndpoint(endpoint).Property(EndpointProperty.TargetPort);
     }
 
     /// <summary>

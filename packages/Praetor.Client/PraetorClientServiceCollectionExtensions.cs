@@ -79,7 +79,7 @@ public static class PraetorClientServiceCollectionExtensions
             }
         );
         return http.ConfigureHttpClient(ApiTransport.Configure)
-            .ConfigurePrimaryHttpMessageHandler(provider => new ConnectionPools(OptionsOf(provider, name)))
+            .ConfigurePrimaryHttpMessageHandler(provider => new ConnectionPools(GetOptions(provider, name)))
             .ConfigureAdditionalHttpMessageHandlers((handlers, _) => handlers.Clear())
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
             .RemoveAllLoggers();
@@ -88,7 +88,7 @@ public static class PraetorClientServiceCollectionExtensions
     private static PraetorClient Create(IServiceProvider provider, string name)
     {
         // The default address would silently send the requests for a second cluster to the local one.
-        if (name is not "" && OptionsOf(provider, name).Addresses.Count == 0)
+        if (name is not "" && GetOptions(provider, name).Addresses.Count == 0)
         {
             throw new InvalidOperationException(
                 $"The Praetor client '{name}' has no address. Set Praetor:Clients:{name}:Address."
@@ -98,7 +98,7 @@ public static class PraetorClientServiceCollectionExtensions
         var factory = provider.GetRequiredService<IHttpClientFactory>();
 
         return new(
-            new ApiTransport(() => factory.CreateClient(HttpClientName(name)), OptionsOf(provider, name))
+            new ApiTransport(() => factory.CreateClient(HttpClientName(name)), GetOptions(provider, name))
             {
                 Metrics = new(provider.GetRequiredService<IMeterFactory>().Create(PraetorClient.Name)),
             }
@@ -108,7 +108,7 @@ public static class PraetorClientServiceCollectionExtensions
     private static string HttpClientName(string name) =>
         name is "" ? PraetorClient.Name : $"{PraetorClient.Name}.{name}";
 
-    private static PraetorClientOptions OptionsOf(IServiceProvider provider, string name) =>
+    private static PraetorClientOptions GetOptions(IServiceProvider provider, string name) =>
         provider.GetRequiredService<IOptionsMonitor<PraetorClientOptions>>().Get(name);
 
     private sealed record AddedClient(string Name);

@@ -187,7 +187,7 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
         }
     }
 
-    private Dictionary<string, string?> SettingsOf(IReadOnlyList<KeyValueEntry> entries)
+    private Dictionary<string, string?> ParseSettings(IReadOnlyList<KeyValueEntry> entries)
     {
         var settings = layout.Parse(entries);
         // Anyone who may write a key could otherwise have the token, or any file, sent to an address of theirs.
@@ -214,7 +214,7 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
             throw new InvalidOperationException(layout.MissingMessage);
         }
 
-        var settings = SettingsOf(entries);
+        var settings = ParseSettings(entries);
         if (_watching is not null && settings.Count == Data.Count && settings.All(Data.Contains))
         {
             return;

@@ -63,10 +63,10 @@ internal sealed class KeyPerSetting(string prefix) : SettingsLayout
         foreach (var entry in entries.Where(it => !it.Key.EndsWith('/')))
         {
             // ACL rules distinguish Db/Host from db/Host and Db:Host, so none of them may override another.
-            var name = NameOf(entry);
+            var name = ToSettingName(entry);
             if (!settings.TryAdd(name, entry.GetString().TrimStart('\uFEFF')))
             {
-                var other = entries.First(it => settings.Comparer.Equals(NameOf(it), name));
+                var other = entries.First(it => settings.Comparer.Equals(ToSettingName(it), name));
                 throw new InvalidDataException(
                     $"The keys {other.Key} and {entry.Key} name the same setting. Delete one of them."
                 );
@@ -76,7 +76,7 @@ internal sealed class KeyPerSetting(string prefix) : SettingsLayout
         return settings;
     }
 
-    private string NameOf(KeyValueEntry entry) => entry.Key[prefix.Length..].Replace('/', ':');
+    private string ToSettingName(KeyValueEntry entry) => entry.Key[prefix.Length..].Replace('/', ':');
 }
 
 /// <summary>One key contains all settings, in the format of <c>appsettings.json</c>.</summary>

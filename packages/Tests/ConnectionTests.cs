@@ -44,8 +44,8 @@ public sealed class ConnectionTests
             return null;
         };
         // This limit leaves room for three different watches.
-        using PraetorClient one = ClientOf(gateway.Address, 4),
-            two = ClientOf(gateway.Address, 4);
+        using PraetorClient one = CreateClient(gateway.Address, 4),
+            two = CreateClient(gateway.Address, 4);
         var started = 0;
         var watches = Enumerable.Range(0, 40).Select(it => WatchAsync(it % 2 == 0 ? one : two)).ToList();
         await Eventually.TrueAsync(() => started == 40 && !waiting.IsEmpty);
@@ -88,7 +88,7 @@ public sealed class ConnectionTests
     {
         await using var agent = new AgentProcess { Configuration = "limits { http_max_conns_per_client = 40 }" };
         await agent.InitializeAsync();
-        using var client = ClientOf(agent.Address, 40);
+        using var client = CreateClient(agent.Address, 40);
         var leases = await Task.WhenAll(
             Enumerable.Range(0, 30).Select(it => client.Locks.AcquireAsync($"{it}", LongTimeout))
         );
@@ -118,7 +118,7 @@ public sealed class ConnectionTests
     {
         await using var agent = new AgentProcess { Configuration = "limits { http_max_conns_per_client = 20 }" };
         await agent.InitializeAsync();
-        using var client = ClientOf(agent.Address, 200);
+        using var client = CreateClient(agent.Address, 200);
         var leases = new List<Lease>();
         await Assert.ThrowsAsync<PraetorConnectionLimitException>(async () =>
         {
@@ -135,7 +135,7 @@ public sealed class ConnectionTests
         Assert.DoesNotContain(leases, it => it.Lost.IsCancellationRequested);
     }
 
-    private static PraetorClient ClientOf(Uri address, int connectionLimit) =>
+    private static PraetorClient CreateClient(Uri address, int connectionLimit) =>
         new(
             new()
             {

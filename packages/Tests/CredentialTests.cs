@@ -105,7 +105,7 @@ public sealed class CredentialTests(AgentProcess agent) : IClassFixture<AgentPro
                 BindName = "a",
             }
         );
-        await File.WriteAllTextAsync($"{_directory}/jwt", Api.AclTests.JwtOf(key));
+        await File.WriteAllTextAsync($"{_directory}/jwt", Api.AclTests.CreateJwt(key));
         var clock = new FakeTimeProvider();
         var options = new PraetorClientOptions { Addresses = { agent.Address }, TimeProvider = clock };
         options.Load(

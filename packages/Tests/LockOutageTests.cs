@@ -11,7 +11,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Wait_that_is_cancelled_leaves_no_session()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         using var limit = new CancellationTokenSource();
         await using var lease = await agent.Client.Locks.AcquireAsync("timed");
         var before = await SessionsAsync();
@@ -29,7 +29,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Loss_is_noticed_while_the_watch_hangs()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.HangAsync : null;
         var hangs = gateway.FaultsAsync(1);
         await using var lease = await client.Locks.AcquireAsync("stalled");
@@ -43,7 +43,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Holder_that_is_cut_off_loses_the_lease_before_its_session_expires()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         await using var lease = await client.Locks.AcquireAsync("cut", new() { SessionTtl = TimeSpan.FromSeconds(5) });
         gateway.Fault = _ => Gateway.Respond(502, "");
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
@@ -57,7 +57,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Holder_and_candidate_outlast_an_unexpected_response(int status, string text)
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Respond(status, text) : null;
         await using (var lease = await client.Locks.AcquireAsync("held", new() { SessionTtl = Eventually.Limit }))
         {
@@ -77,7 +77,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Lease_that_was_disposed_of_during_an_outage_is_released_afterwards()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         var options = new LockOptions { SessionTtl = TimeSpan.FromHours(1), LockDelay = TimeSpan.FromMinutes(1) };
         var lease = await client.Locks.AcquireAsync("abandoned", options);
         gateway.Fault = _ => Gateway.Respond(502, "");
@@ -106,7 +106,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Contenders_of_one_client_write_only_what_a_single_contender_would()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         var (writes, options) = (0, new LockOptions { SessionTtl = TimeSpan.FromHours(1) });
         gateway.Fault = it =>
         {
@@ -137,7 +137,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         using var snapshot = new MemoryStream();
         await own.Client.Snapshots.SaveAsync(snapshot);
         await using var gateway = await Gateway.StartAsync(own);
-        using var cutOff = ClientOf(gateway);
+        using var cutOff = CreateClient(gateway);
         await using var held = await cutOff.Locks.AcquireAsync(
             "restored",
             new() { SessionTtl = TimeSpan.FromHours(1) }
@@ -157,7 +157,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Renewal_does_not_wait_behind_other_requests()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         using var stopping = new CancellationTokenSource();
         var held = await client.Locks.AcquireAsync("busy", new() { SessionTtl = TimeSpan.FromSeconds(30) });
         var renewals = 0;
@@ -183,7 +183,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Attempt_that_hangs_is_a_failure_and_not_a_held_lock()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         gateway.Fault = it =>
             it.Path == "/v1/txn" || it.Path.StartsWithSegments("/v1/session/renew") ? Gateway.HangAsync : null;
         await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
@@ -216,7 +216,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     public async Task Waiting_candidate_outlasts_an_agent_at_its_connection_limit()
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        using var client = ClientOf(gateway);
+        using var client = CreateClient(gateway);
         var held = await agent.Client.Locks.AcquireAsync("standby");
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Respond(502, "") : null;
         var failed = gateway.FaultsAsync(1);
@@ -231,7 +231,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     }
 
     // No test may pass because a call has timed out.
-    private static PraetorClient ClientOf(Gateway gateway) =>
+    private static PraetorClient CreateClient(Gateway gateway) =>
         new(
             new()
             {

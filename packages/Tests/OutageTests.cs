@@ -12,7 +12,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     [Fact]
     public async Task Write_that_was_not_sent_goes_to_the_next_agent_but_a_registration_does_not()
     {
-        using var client = ClientOf(new($"http://127.0.0.1:{Ports.Free()}"), agent.Address);
+        using var client = CreateClient(new($"http://127.0.0.1:{Ports.Free()}"), agent.Address);
         await client.KeyValue.PutStringAsync("failover", "1");
         await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
             client.Agent.RegisterServiceAsync(new() { Name = "local" })
@@ -23,8 +23,8 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     public async Task Read_is_repeated_at_the_next_agent_but_a_sent_write_is_not()
     {
         await using var broken = await ServeAsync(Results.Text("No cluster leader", statusCode: 500).ExecuteAsync);
-        using var writer = ClientOf(new(broken.Urls.Single()), agent.Address);
-        using var reader = ClientOf(new(broken.Urls.Single()), agent.Address);
+        using var writer = CreateClient(new(broken.Urls.Single()), agent.Address);
+        using var reader = CreateClient(new(broken.Urls.Single()), agent.Address);
         await Assert.ThrowsAsync<PraetorNoLeaderException>(() => writer.KeyValue.PutStringAsync("once", "1"));
         Assert.Null((await reader.KeyValue.GetAsync("once")).Value);
         await writer.KeyValue.PutStringAsync("once", "1");
@@ -35,7 +35,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     {
         await using var gateway = await Gateway.StartAsync(agent);
         gateway.Fault = _ => Gateway.Respond(502, "");
-        using var client = ClientOf(gateway.Address, agent.Address);
+        using var client = CreateClient(gateway.Address, agent.Address);
         await client.KeyValue.GetAsync("stays");
         await Assert.ThrowsAsync<PraetorException>(() =>
             client.KeyValue.PutStringAsync("stays", "1", new() { Datacenter = "mars" })
@@ -63,7 +63,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
             it.Response.Headers["X-Praetor-Error"] = code;
             return Gateway.Respond(500, "failed")(it);
         });
-        using var client = ClientOf(new(failing.Urls.Single()), agent.Address);
+        using var client = CreateClient(new(failing.Urls.Single()), agent.Address);
 
         Assert.Equal(isRepeated, await Record.ExceptionAsync(() => client.KeyValue.DeleteAsync("coded")) is null);
         var failure = await Assert.ThrowsAnyAsync<PraetorException>(() =>
@@ -76,7 +76,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     public async Task Timeout_differs_from_cancellation()
     {
         await using var hanging = await ServeAsync(it => Task.Delay(Timeout.Infinite, it.RequestAborted));
-        using var client = ClientOf(new Uri(hanging.Urls.Single()));
+        using var client = CreateClient(new Uri(hanging.Urls.Single()));
         await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
             client.KeyValue.GetAsync("k", new() { Timeout = TimeSpan.FromMilliseconds(50) })
         );
@@ -91,7 +91,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     public async Task Page_of_another_program_is_no_empty_list(int status)
     {
         await using var other = await ServeAsync(Results.Text("<html>", statusCode: status).ExecuteAsync);
-        using var client = ClientOf(new Uri(other.Urls.Single()));
+        using var client = CreateClient(new Uri(other.Urls.Single()));
         await Assert.ThrowsAsync<PraetorUnreachableException>(() => client.KeyValue.ListAsync("k"));
         await Assert.ThrowsAsync<PraetorUnreachableException>(() => client.KeyValue.PutStringAsync("k", "1"));
     }
@@ -105,7 +105,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
             await it.Response.WriteAsync(new string('x', 5000));
             await Gateway.HangAsync(it);
         });
-        using var client = ClientOf(new Uri(endless.Urls.Single()));
+        using var client = CreateClient(new Uri(endless.Urls.Single()));
         var failure = await Assert.ThrowsAsync<PraetorException>(() => client.KeyValue.ListAsync("k"));
         Assert.Equal(HttpStatusCode.BadGateway, failure.StatusCode);
     }
@@ -115,7 +115,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     public async Task Path_of_the_address_is_kept()
     {
         await using var echo = await ServeAsync(it => it.Response.WriteAsync($"[\"{it.Request.Path}\"]"));
-        using var client = ClientOf(new Uri($"{echo.Urls.Single()}/consul"));
+        using var client = CreateClient(new Uri($"{echo.Urls.Single()}/consul"));
         Assert.Equal(["/consul/v1/catalog/datacenters"], (await client.Catalog.ListDatacentersAsync()).Value);
     }
 
@@ -188,7 +188,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
         Assert.Single((await provider.GetRequiredService<PraetorClient>().Catalog.ListDatacentersAsync()).Value);
     }
 
-    private static PraetorClient ClientOf(params Uri[] addresses)
+    private static PraetorClient CreateClient(params Uri[] addresses)
     {
         var options = new PraetorClientOptions { Token = AgentProcess.RootToken };
         Array.ForEach(addresses, options.Addresses.Add);

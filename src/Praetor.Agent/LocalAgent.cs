@@ -61,7 +61,7 @@ public sealed class LocalAgent
         _runner = new CheckRunner(
             Local,
             seams.Probes,
-            CheckSettingsOf(config),
+            BuildCheckSettings(config),
             seams.Time,
             new Random(seams.Random.Next()),
             Logger<CheckRunner>()
@@ -91,7 +91,7 @@ public sealed class LocalAgent
             Local,
             Registrar,
             _runner,
-            CheckSettingsOf(config),
+            BuildCheckSettings(config),
             seams.Time,
             Logger<ServiceReaper>()
         );
@@ -166,7 +166,7 @@ public sealed class LocalAgent
             Datacenter = _config.Node.Datacenter,
             Address = _config.Addresses.Advertise.ToString(),
             TaggedAddresses = _config.Addresses.Tagged,
-            Meta = MetaOf(_config),
+            Meta = BuildMeta(_config),
             Locality =
                 _config.Node.Region.Length > 0
                     ? new Locality { Region = _config.Node.Region, Zone = _config.Node.Zone }
@@ -247,7 +247,7 @@ public sealed class LocalAgent
     public void ServerJoined() => _antiEntropy.CompareSoon();
 
     /// <summary>The ACL token for the requests that the agent sends on behalf of a service.</summary>
-    public string TokenOf(ServiceEntry entry) => Tokens.Get(entry);
+    public string GetToken(ServiceEntry entry) => Tokens.Get(entry);
 
     /// <summary>
     /// Call this before the agent leaves. The leader then removes the node from the catalog. A later update of a check
@@ -428,12 +428,12 @@ public sealed class LocalAgent
     private void Apply(AgentConfig config)
     {
         _config = config;
-        _runner.Configure(CheckSettingsOf(config));
+        _runner.Configure(BuildCheckSettings(config));
         Telemetry.Apply(config.Telemetry);
         Local.Change(static view => view with { IsNodeInSync = false });
     }
 
-    private static SortedList<string, string> MetaOf(AgentConfig config)
+    private static SortedList<string, string> BuildMeta(AgentConfig config)
     {
         var meta = new SortedList<string, string>(config.Node.Meta.ToDictionary(), StringComparer.Ordinal)
         {
@@ -443,7 +443,7 @@ public sealed class LocalAgent
         return meta;
     }
 
-    private CheckSettings CheckSettingsOf(AgentConfig config) =>
+    private CheckSettings BuildCheckSettings(AgentConfig config) =>
         new()
         {
             UpdateInterval = config.Checks.UpdateInterval.ToTimeSpan(),

@@ -45,11 +45,11 @@ public sealed record AutoConfigConfig
             DnsNames = read.Get(AutoConfigKeys.DnsSans),
             Addresses = read.Get(AutoConfigKeys.IPSans),
             Authorizes = read.Get(AutoConfigKeys.AuthorizationEnabled),
-            Jwt = JwtOf(read),
+            Jwt = ReadJwt(read),
             Assertions = read.Get(AutoConfigKeys.ClaimAssertions),
         };
 
-    private static JwtConfig JwtOf(ConfigReader read) =>
+    private static JwtConfig ReadJwt(ConfigReader read) =>
         new()
         {
             JwtValidationPubKeys = read.Get(AutoConfigKeys.JwtValidationPublicKeys),

@@ -13,7 +13,7 @@ public sealed record ConfigValidation(bool IsValid, IReadOnlyList<string> Output
     /// <summary>Validates files and directories as if they were given to the agent in this order.</summary>
     /// <param name="format"><c>hcl</c>, <c>json</c>, or empty to use each file's extension.</param>
     /// <param name="quiet">Whether to print nothing if the configuration is valid.</param>
-    public static ConfigValidation Of(
+    public static ConfigValidation Run(
         IReadOnlyList<string> paths,
         string format,
         bool quiet,

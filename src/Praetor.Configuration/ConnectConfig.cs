@@ -30,7 +30,7 @@ public sealed record ConnectConfig
         {
             Enabled = read.Get(ConnectKeys.Enabled),
             IsPeeringEnabled = read.Get(ConnectKeys.PeeringEnabled),
-            CA = CAConversion.Of(read.Get(ConnectKeys.CaProvider), read.Get(ConnectKeys.CaConfig)),
+            CA = CAConversion.Convert(read.Get(ConnectKeys.CaProvider), read.Get(ConnectKeys.CaConfig)),
             MergesServiceConfig = read.Get(ConnectKeys.EnableCentralServiceConfig),
             MeshGatewayWanFederation = read.Get(ConnectKeys.MeshGatewayWanFederation),
         };

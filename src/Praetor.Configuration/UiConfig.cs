@@ -53,7 +53,7 @@ public sealed record UiConfig
             MetricsProvider = read.Get(UiKeys.MetricsProvider),
             MetricsProviderFiles = read.Get(UiKeys.MetricsProviderFiles),
             MetricsProxyUrl = read.Get(UiKeys.MetricsProxyBaseUrl),
-            MetricsProxyHeaders = [.. read.Get(UiKeys.MetricsProxyHeaders).Select(HeaderOf)],
+            MetricsProxyHeaders = [.. read.Get(UiKeys.MetricsProxyHeaders).Select(ReadHeader)],
             MetricsProxyPaths =
                 read.Get(UiKeys.MetricsProxyPaths) is [] && read.Get(UiKeys.MetricsProvider) == "prometheus"
                     ? ["/api/v1/query", "/api/v1/query_range"]
@@ -61,6 +61,6 @@ public sealed record UiConfig
             DashboardUrlTemplates = read.Get(UiKeys.DashboardUrlTemplates),
         };
 
-    private static KeyValuePair<string, string> HeaderOf(ObjectNode header) =>
+    private static KeyValuePair<string, string> ReadHeader(ObjectNode header) =>
         new((header.Find("name") as TextNode)?.Text ?? "", (header.Find("value") as TextNode)?.Text ?? "");
 }

@@ -109,7 +109,7 @@ public static partial class HostPath
     /// Returns the resolved path of an open file. Only Linux provides it, so the result is null elsewhere.
     /// </summary>
     /// <exception cref="IOException">/proc is not mounted.</exception>
-    public static string? PathOf(SafeFileHandle file) =>
+    public static string? ResolvePath(SafeFileHandle file) =>
         OperatingSystem.IsLinux()
             ? File.ResolveLinkTarget($"/proc/self/fd/{file.DangerousGetHandle()}", returnFinalTarget: false)?.FullName
             : null;

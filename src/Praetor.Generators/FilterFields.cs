@@ -19,17 +19,17 @@ internal static class FilterFields
         for (var index = 0; index < fields.Length; index++)
         {
             var field = fields[index];
-            var (kind, value) = (TypeOf(field.Type), ValueOf(field));
+            var (kind, value) = (EmitType(field.Type), EmitValue(field));
             var comma = index < fields.Length - 1 ? "," : "";
             text.Line(
-                $"    new {Field}<{record.Name}, {NameOf(field.Type)}>(\"{field.WireName}\", {kind}, static it => {value}){comma}"
+                $"    new {Field}<{record.Name}, {GetComparedType(field.Type)}>(\"{field.WireName}\", {kind}, static it => {value}){comma}"
             );
         }
 
         text.Line(");").Close();
     }
 
-    private static string TypeOf(TypeModel type) =>
+    private static string EmitType(TypeModel type) =>
         type.Kind switch
         {
             TypeKindModel.Text => $"{Types}.Text",
@@ -37,25 +37,25 @@ internal static class FilterFields
             TypeKindModel.Signed32 or TypeKindModel.Signed64 or TypeKindModel.Duration => $"{Types}.Number",
             TypeKindModel.Unsigned32 => $"{Types}.UpTo(uint.MaxValue)",
             TypeKindModel.Unsigned64 => $"{Types}.UpTo(ulong.MaxValue)",
-            TypeKindModel.Nullable => TypeOf(type.Element!),
-            TypeKindModel.List => $"{Types}.ListOf({TypeOf(type.Element!)})",
-            TypeKindModel.Map => $"{Types}.MapOf({TypeOf(type.Element!)})",
+            TypeKindModel.Nullable => EmitType(type.Element!),
+            TypeKindModel.List => $"{Types}.CreateList({EmitType(type.Element!)})",
+            TypeKindModel.Map => $"{Types}.CreateMap({EmitType(type.Element!)})",
             _ => $"{type.Name.TrimEnd('?')}.FilterType",
         };
 
     /// <summary>The C# type that values are compared as. All integers are compared with 64 bits.</summary>
-    private static string NameOf(TypeModel type) =>
+    private static string GetComparedType(TypeModel type) =>
         type.Kind switch
         {
             TypeKindModel.Signed32 or TypeKindModel.Signed64 or TypeKindModel.Duration => "long",
             TypeKindModel.Unsigned32 or TypeKindModel.Unsigned64 => "ulong",
-            TypeKindModel.Nullable => NameOf(type.Element!),
+            TypeKindModel.Nullable => GetComparedType(type.Element!),
             TypeKindModel.List or TypeKindModel.Map => type.Name.TrimEnd('?') + "?",
             _ => type.Name.TrimEnd('?'),
         };
 
     /// <summary>The C# expression of a value. A record or number that is absent is compared as the empty one.</summary>
-    private static string ValueOf(FieldModel field) =>
+    private static string EmitValue(FieldModel field) =>
         field.Type.Kind switch
         {
             TypeKindModel.Duration => field.GetValue("it") + ".Nanoseconds",

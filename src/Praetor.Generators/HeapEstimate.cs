@@ -14,8 +14,8 @@ internal static class HeapEstimate
         );
         text.Open("public long HeapBytes()");
         text.Line("if (ReferenceEquals(this, Empty)) return 0;");
-        text.Line($"var bytes = HeapSize.OfObject({record.Fields.Count()});");
-        foreach (var size in record.Fields.Select(it => SizeOf(it.Type, "this." + it.Property)).Where(it => it != "0"))
+        text.Line($"var bytes = HeapSize.EstimateObject({record.Fields.Count()});");
+        foreach (var size in record.Fields.Select(it => EmitSize(it.Type, "this." + it.Property)).Where(it => it != "0"))
         {
             text.Line($"bytes += {size};");
         }
@@ -23,16 +23,16 @@ internal static class HeapEstimate
         text.Line("return bytes;").Close();
     }
 
-    private static string SizeOf(TypeModel type, string value) =>
+    private static string EmitSize(TypeModel type, string value) =>
         type.Kind switch
         {
-            TypeKindModel.Text => $"HeapSize.OfText({value})",
-            TypeKindModel.Key => $"HeapSize.OfBytes({value}.Length)",
-            TypeKindModel.Bytes => $"HeapSize.OfBytes({value}?.Length ?? 0)",
-            TypeKindModel.Untyped => $"HeapSize.OfDynamic({value})",
+            TypeKindModel.Text => $"HeapSize.EstimateText({value})",
+            TypeKindModel.Key => $"HeapSize.EstimateBytes({value}.Length)",
+            TypeKindModel.Bytes => $"HeapSize.EstimateBytes({value}?.Length ?? 0)",
+            TypeKindModel.Untyped => $"HeapSize.EstimateDynamic({value})",
             TypeKindModel.Record => $"{value}?.HeapBytes() ?? 0",
-            TypeKindModel.List => $"HeapSize.OfList({value}, static it => {SizeOf(type.Element!, "it")})",
-            TypeKindModel.Map => $"HeapSize.OfMap({value}, static it => {SizeOf(type.Element!, "it")})",
+            TypeKindModel.List => $"HeapSize.EstimateList({value}, static it => {EmitSize(type.Element!, "it")})",
+            TypeKindModel.Map => $"HeapSize.EstimateMap({value}, static it => {EmitSize(type.Element!, "it")})",
             _ => "0",
         };
 }

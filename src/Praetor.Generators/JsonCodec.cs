@@ -90,7 +90,7 @@ internal static class JsonCodec
             foreach (var (name, field) in sameLength)
             {
                 text.Open($"if (global::System.Text.Ascii.EqualsIgnoreCase(name, \"{name}\"u8))");
-                text.Line($"field = \"{PathOf(record, field, name)}\";").Line("reader.Read();");
+                text.Line($"field = \"{FormatPath(record, field, name)}\";").Line("reader.Read();");
                 var guard = KeepsOnNull(field) ? $"if (reader.TokenType != {Token}.Null) " : "";
                 text.Line(guard + field.Assign(ParseInto(field)));
                 text.Line("continue;").Close();
@@ -126,21 +126,21 @@ internal static class JsonCodec
             TypeKindModel.Duration when HasOwnForm(field) =>
                 $"{Read}.Duration(ref reader, DurationForm.{field.Json.Duration}, {field.GetValue("defaults")})",
             TypeKindModel.Record when type.IsNullable =>
-                $"reader.TokenType == {Token}.Null ? null : {NameOf(type)}.ReadJson(ref reader, {present})",
-            TypeKindModel.Record => $"{NameOf(type)}.ReadJson(ref reader, {present})",
+                $"reader.TokenType == {Token}.Null ? null : {GetTypeName(type)}.ReadJson(ref reader, {present})",
+            TypeKindModel.Record => $"{GetTypeName(type)}.ReadJson(ref reader, {present})",
             TypeKindModel.Map =>
                 $"{Read}.Map<{type.Element!.Name}>(ref reader, {goType}, {ReadLambda(type)}, {present})",
             _ => Parse(type, goType, "reader"),
         };
     }
 
-    private static string NameOf(TypeModel type) => type.Name.TrimEnd('?');
+    private static string GetTypeName(TypeModel type) => type.Name.TrimEnd('?');
 
     /// <summary>
     /// The field's name in error messages. Where Consul has a custom decoder, the regular fields belong to an embedded
     /// <c>Alias</c> struct, and the alternative names are fields outside of it.
     /// </summary>
-    private static string PathOf(RecordModel record, FieldModel field, string name) =>
+    private static string FormatPath(RecordModel record, FieldModel field, string name) =>
         !record.DecodesItself ? field.WireName
         : name == field.WireName ? "Alias." + name
         : name;
@@ -192,7 +192,7 @@ internal static class JsonCodec
             TypeKindModel.List => $"{Read}.List<{type.Element!.Name}>(ref {reader}, {goType}, {ReadLambda(type)})",
             TypeKindModel.Map => $"{Read}.Map<{type.Element!.Name}>(ref {reader}, {goType}, {ReadLambda(type)})",
             _ => type.IsNullable
-                ? $"{reader}.TokenType == {Token}.Null ? null : {NameOf(type)}.ReadJson(ref {reader})"
+                ? $"{reader}.TokenType == {Token}.Null ? null : {GetTypeName(type)}.ReadJson(ref {reader})"
                 : $"{type.Name}.ReadJson(ref {reader})",
         };
 

@@ -43,8 +43,8 @@ internal static class ShapeFields
             TypeKindModel.Time => $"{Value}.Time",
             TypeKindModel.Untyped => $"{Value}.Untyped",
             TypeKindModel.Nullable => GetShape(type.Element!),
-            TypeKindModel.List => $"{Value}.ListOf({GetShape(type.Element!)})",
-            TypeKindModel.Map => $"{Value}.MapOf({GetShape(type.Element!)})",
+            TypeKindModel.List => $"{Value}.CreateList({GetShape(type.Element!)})",
+            TypeKindModel.Map => $"{Value}.CreateMap({GetShape(type.Element!)})",
             _ => $"{type.Name.TrimEnd('?')}.Shape",
         };
 }

@@ -17,9 +17,9 @@ internal static class QueryHeaders
     private const string LastContact = "lastcontact";
 
     /// <summary>The headers of a call: the token, and the options that are set.</summary>
-    public static Metadata Of(QueryOptions query)
+    public static Metadata Build(QueryOptions query)
     {
-        var headers = TokenHeader.Of(query.Token);
+        var headers = TokenHeader.Build(query.Token);
         (string Name, string Value)[] options =
         [
             (MinIndex, ToText(query.MinQueryIndex)),
@@ -45,15 +45,15 @@ internal static class QueryHeaders
         return query with
         {
             Token = call.Token(),
-            MinQueryIndex = NumberOf(headers[MinIndex]) ?? 0,
-            MaxQueryTime = DurationOf(headers[WaitMax]),
+            MinQueryIndex = ParseNumber(headers[MinIndex]) ?? 0,
+            MaxQueryTime = ParseDuration(headers[WaitMax]),
             AllowStale = headers[AllowStale] == "true",
             RequireConsistent = headers[Consistent] == "true",
         };
     }
 
     /// <summary>The headers of a reply.</summary>
-    public static Metadata Of(QueryMeta reply) =>
+    public static Metadata Build(QueryMeta reply) =>
         new()
         {
             { Index, ToText(reply.Index) },
@@ -70,9 +70,9 @@ internal static class QueryHeaders
         where TReply : QueryMeta =>
         reply with
         {
-            Index = NumberOf(headers.GetValue(Index)) ?? Math.Max(reply.Index, 1),
+            Index = ParseNumber(headers.GetValue(Index)) ?? Math.Max(reply.Index, 1),
             KnownLeader = headers.GetValue(KnownLeader) != "false",
-            LastContact = DurationOf(headers.GetValue(LastContact)),
+            LastContact = ParseDuration(headers.GetValue(LastContact)),
         };
 
     private static string ToText(ulong number) => number.ToString(CultureInfo.InvariantCulture);
@@ -82,9 +82,9 @@ internal static class QueryHeaders
     // A header is ASCII.
     private static string ToText(GoDuration duration) => duration.ToString().Replace('µ', 'u');
 
-    private static ulong? NumberOf(string? text) =>
+    private static ulong? ParseNumber(string? text) =>
         ulong.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private static GoDuration DurationOf(string? text) =>
+    private static GoDuration ParseDuration(string? text) =>
         GoDuration.TryParse(text ?? "", out var duration, out _) ? duration : GoDuration.Zero;
 }

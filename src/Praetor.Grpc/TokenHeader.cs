@@ -23,7 +23,7 @@ public static class TokenHeader
     /// matches no token. Otherwise the call would fail like a broken connection, and any client could make its agent
     /// switch servers.
     /// </summary>
-    public static Metadata Of(string token)
+    public static Metadata Build(string token)
     {
         if (token.Length == 0)
         {

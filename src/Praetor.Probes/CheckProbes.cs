@@ -24,6 +24,6 @@ public static class CheckProbes
             new H2PingProbe(time, agent),
             new ScriptProbe(time),
             new DockerProbe(time, DockerHost.Default),
-            .. OSServiceProbe.OfThisMachine(time) is { } services ? [services] : Array.Empty<ICheckProbe>(),
+            .. OSServiceProbe.CreateForHost(time) is { } services ? [services] : Array.Empty<ICheckProbe>(),
         ];
 }

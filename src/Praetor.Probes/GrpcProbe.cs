@@ -50,7 +50,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
             var serving = await CallAsync(type, target with { Host = target.HostToDial }, service, ended.Token);
             return serving == ServingStatus.Serving
                 ? new ProbeResult(HealthStatus.Passing, $"gRPC check {type.Grpc}: success")
-                : new ProbeResult(HealthStatus.Critical, $"gRPC {type.Grpc} serving status: {NameOf(serving)}");
+                : new ProbeResult(HealthStatus.Critical, $"gRPC {type.Grpc} serving status: {FormatStatus(serving)}");
         }
         catch (UriFormatException)
         {
@@ -94,7 +94,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         return (await call).Status;
     }
 
-    private static string NameOf(ServingStatus serving) =>
+    private static string FormatStatus(ServingStatus serving) =>
         serving switch
         {
             ServingStatus.NotServing => "NOT_SERVING",

@@ -59,7 +59,7 @@ internal static class Http2Ping
                     throw new IOException(
                         string.Create(
                             CultureInfo.InvariantCulture,
-                            $"http2: server sent GOAWAY, error code {ErrorCodeOf(payload.Span)}"
+                            $"http2: server sent GOAWAY, error code {ReadErrorCode(payload.Span)}"
                         )
                     );
             }
@@ -71,6 +71,6 @@ internal static class Http2Ping
         [0, 0, (byte)payload.Length, type, flags, 0, 0, 0, 0, .. payload];
 
     /// <summary>The error code follows the number of the last stream.</summary>
-    private static uint ErrorCodeOf(ReadOnlySpan<byte> payload) =>
+    private static uint ReadErrorCode(ReadOnlySpan<byte> payload) =>
         payload.Length >= 8 ? BinaryPrimitives.ReadUInt32BigEndian(payload[4..]) : 0;
 }

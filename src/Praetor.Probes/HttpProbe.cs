@@ -55,7 +55,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             AddBodyAndHeaders(message, type);
             using var client = CreateClient(type, message);
             using var response = await client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, ended.Token);
-            var result = await ResultOfAsync(response, method, request, ended.Token);
+            var result = await EvaluateResponseAsync(response, method, request, ended.Token);
             cancellationToken.ThrowIfCancellationRequested();
             return result;
         }
@@ -117,7 +117,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         return new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    private async ValueTask<ProbeResult> ResultOfAsync(
+    private async ValueTask<ProbeResult> EvaluateResponseAsync(
         HttpResponseMessage response,
         string method,
         ProbeRequest request,
@@ -146,7 +146,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         var details = HidesResponse ? "" : $" {response.ReasonPhrase} Output: {body}";
         var code = (int)response.StatusCode;
         return new ProbeResult(
-            StatusOf(code),
+            ToHealthStatus(code),
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"HTTP {method} {WithoutPassword(request.Type.Http)}: {code}{details}"
@@ -154,7 +154,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
         );
     }
 
-    private static string StatusOf(int code) =>
+    private static string ToHealthStatus(int code) =>
         code is >= 200 and <= 299 ? HealthStatus.Passing
         : code == TooManyRequests ? HealthStatus.Warning
         : HealthStatus.Critical;

@@ -81,7 +81,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     /// <param name="logger">Receives a warning for each setting that has no effect.</param>
     /// <exception cref="FormatException">A flag, the URI or an environment variable is invalid.</exception>
     /// <exception cref="TemplateException"><c>-tags</c> is not a valid template.</exception>
-    internal RegistratorSettings SettingsOf(string uri, Func<string, string?> variable, ILogger logger)
+    internal RegistratorSettings BuildSettings(string uri, Func<string, string?> variable, ILogger logger)
     {
         if (ValidatePeriods() is { } fault)
         {
@@ -93,11 +93,11 @@ public sealed class RegistratorFlags(GoFlagSet flags)
             logger.LogTtlIgnored();
         }
 
-        var engineTls = EngineTlsOf(variable);
+        var engineTls = ReadEngineTls(variable);
         return new RegistratorSettings
         {
-            Agent = AgentOf(uri, ClientEnvironment.Read(variable, logger.LogVariableIgnored)),
-            Engine = EngineOf(variable("DOCKER_HOST"), usesTls: engineTls is not null),
+            Agent = ParseAgentUri(uri, ClientEnvironment.Read(variable, logger.LogVariableIgnored)),
+            Engine = ChooseEngine(variable("DOCKER_HOST"), usesTls: engineTls is not null),
             EngineTls = engineTls,
             Services = Options(),
             Tags = new TagTemplate(_tags.Value),
@@ -147,7 +147,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
             },
         };
 
-    private static ClientSettings AgentOf(string uri, ClientSettings environment)
+    private static ClientSettings ParseAgentUri(string uri, ClientSettings environment)
     {
         var parts = uri.Split(':', 2);
         var rest = parts is [_, ['/', '/', .. var behind]] ? behind : "";
@@ -164,7 +164,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
         };
     }
 
-    private static DockerHost EngineOf(string? given, bool usesTls)
+    private static DockerHost ChooseEngine(string? given, bool usesTls)
     {
         // Users of gliderlabs/registrator mount the socket there.
         const string Mounted = "/tmp/docker.sock";
@@ -180,7 +180,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     private static bool IsMountedInContainer(string socket) =>
         File.Exists(socket) && !File.Exists("/var/run/docker.sock");
 
-    private static ClientTlsSettings? EngineTlsOf(Func<string, string?> variable)
+    private static ClientTlsSettings? ReadEngineTls(Func<string, string?> variable)
     {
         if (variable("DOCKER_TLS_VERIFY") is not { Length: > 0 })
         {

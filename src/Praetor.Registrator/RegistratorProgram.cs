@@ -27,7 +27,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, ILogge
     {
         try
         {
-            var settings = flags.SettingsOf(uri, variable, logger);
+            var settings = flags.BuildSettings(uri, variable, logger);
             using var agent = new ApiClient(settings.Agent);
             using var engine = new EngineClient(settings.Engine, settings.EngineTls, time);
             await ReachAsync(agent, settings, stopping);

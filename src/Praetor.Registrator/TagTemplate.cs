@@ -31,7 +31,7 @@ internal sealed class TagTemplate
     public async Task<string> ExecuteAsync(EngineJson inspection, IWebClient web, CancellationToken cancellationToken)
     {
         var members = inspection.Members.Append(("ID", inspection["Id"]));
-        var dot = new GoMap(GoType.AnyMap, members.Select(static it => ((object)it.Item1, ValueOf(it.Item2))));
+        var dot = new GoMap(GoType.AnyMap, members.Select(static it => ((object)it.Item1, ToTemplateValue(it.Item2))));
         var responses = new WebResponses();
         var template = Parse(responses);
         while (true)
@@ -51,16 +51,16 @@ internal sealed class TagTemplate
         }
     }
 
-    private static object? ValueOf(EngineJson json) =>
+    private static object? ToTemplateValue(EngineJson json) =>
         json.Value switch
         {
             IReadOnlyDictionary<string, object?> members => new GoMap(
                 members.Values.All(static it => it is string) ? StringMap : GoType.AnyMap,
-                json.Members.Select(static it => ((object)it.Name, ValueOf(it.Value)))
+                json.Members.Select(static it => ((object)it.Name, ToTemplateValue(it.Value)))
             ),
             IReadOnlyList<object?> items => new GoList(
                 items.All(static it => it is string) ? GoType.StringList : GoType.AnyList,
-                [.. json.Items.Select(ValueOf)]
+                [.. json.Items.Select(ToTemplateValue)]
             ),
             double number when double.IsInteger(number) => nint.CreateSaturating(number),
             var scalar => scalar,
@@ -72,9 +72,9 @@ internal sealed class TagTemplate
     private static FunctionSet Functions(WebResponses responses) =>
         new FunctionSet()
             .Add(new("strSlice", [GoType.String, GoType.Int], static (_, all) => Slice(all)) { IsVariadic = true })
-            .Add("sIndex", static (nint at, IReadOnlyList<string> items) => ItemOf(items, at))
+            .Add("sIndex", static (nint at, IReadOnlyList<string> items) => PickItem(items, at))
             .Add("mIndex", static (string key, object? map) => (map as GoMap)?.Entries.GetValueOrDefault(key) ?? "")
-            .Add("splitIndex", static (nint at, string separator, string text) => ItemOf(text.Split(separator), at))
+            .Add("splitIndex", static (nint at, string separator, string text) => PickItem(text.Split(separator), at))
             .Add("toUpper", static (string text) => text.ToUpperInvariant())
             .Add("toLower", static (string text) => text.ToLowerInvariant())
             .Add(new("replace", [GoType.Int, GoType.String, GoType.String, GoType.String], (_, all) => Replace(all)))
@@ -88,8 +88,8 @@ internal sealed class TagTemplate
                 "matchAllElements",
                 static (string pattern, IReadOnlyList<string> items) => GoValues.ToList(Matching(pattern, items))
             )
-            .Add("httpGet", (string url) => responses.Of(url))
-            .Add("jsonParse", static (string json, string path) => MemberOf(json, path));
+            .Add("httpGet", (string url) => responses.Fetch(url))
+            .Add("jsonParse", static (string json, string path) => FindMember(json, path));
 
     // The execution has checked the types of the arguments, so none is null.
     private static string Slice(object?[] arguments)
@@ -108,7 +108,7 @@ internal sealed class TagTemplate
     }
 
     /// <summary>A negative index counts from the end. An index out of range selects the nearest item.</summary>
-    private static string ItemOf(IReadOnlyList<string> items, nint at) =>
+    private static string PickItem(IReadOnlyList<string> items, nint at) =>
         items.Count == 0 ? "" : items[(int)Math.Clamp(at < 0 ? items.Count + at : at, 0, items.Count - 1)];
 
     private static IEnumerable<string> Matching(string pattern, IReadOnlyList<string> items) =>
@@ -116,12 +116,12 @@ internal sealed class TagTemplate
             ? items.Where(item => read.IsMatch(item))
             : throw new TemplateException(error);
 
-    private static object MemberOf(string json, string path)
+    private static object FindMember(string json, string path)
     {
         try
         {
-            var root = EngineJson.Of(GoString.ToBytes(json));
-            return ValueOf(path.Split("::").Aggregate(root, static (value, name) => value[name])) ?? "";
+            var root = EngineJson.Parse(GoString.ToBytes(json));
+            return ToTemplateValue(path.Split("::").Aggregate(root, static (value, name) => value[name])) ?? "";
         }
         catch (JsonFormatException broken)
         {
@@ -139,7 +139,7 @@ internal sealed class TagTemplate
 
         public string? Missing { get; set; }
 
-        public string Of(string url)
+        public string Fetch(string url)
         {
             if (!Uri.TryCreate(url, UriKind.Absolute, out var parsed) || parsed.Scheme is not ("http" or "https"))
             {

@@ -313,7 +313,7 @@ public sealed record ServerSeams
     public RecentReads? Reads { get; init; }
 
     /// <summary>Opens the location of a backup plan; null for a server that takes no backups.</summary>
-    public Func<BackupPlace, IBackupStore>? BackupStoreOf { get; init; }
+    public Func<BackupPlace, IBackupStore>? CreateBackupStore { get; init; }
 
     /// <summary>Probes external services; null for a server that runs no checks.</summary>
     public IExternalProber? Prober { get; init; }

@@ -39,7 +39,7 @@ public sealed record PeerTarget
     /// </summary>
     public required IReadOnlyList<string> Roots { get; init; }
 
-    public static PeerTarget Of(Peering peering, string address) =>
+    public static PeerTarget FromPeering(Peering peering, string address) =>
         new()
         {
             Address = address,

@@ -36,7 +36,7 @@ internal sealed class ProxyRegistration(NodeService service)
     /// <summary>The ports that the proxy's extensions must not call.</summary>
     public NeighbourPorts BlockedPorts { get; init; } = NeighbourPorts.None;
 
-    public Place Place { get; } = Place.Of(service.Locality);
+    public Place Place { get; } = Place.FromLocality(service.Locality);
 
     public static string GetIdentity(NodeService service) =>
         service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName : service.Service;
@@ -65,11 +65,11 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
     public override bool IsCommon => true;
 
     protected override ProxyRegistration? Render(RenderContext context) =>
-        Node.Length == 0 ? OfAgent(context) : OfCatalog(context);
+        Node.Length == 0 ? ReadFromAgent(context) : ReadFromCatalog(context);
 
     protected override bool IsSameValue(ProxyRegistration before, ProxyRegistration after) => before.IsSameAs(after);
 
-    private ProxyRegistration? OfAgent(RenderContext context)
+    private ProxyRegistration? ReadFromAgent(RenderContext context)
     {
         if (context.Read(new LocalServicesQuery()) is not { } local)
         {
@@ -89,14 +89,14 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
 
         return new ProxyRegistration(ProxyRegistration.Located(entry.Service, local.Locality))
         {
-            Token = local.TokenOf(entry),
+            Token = local.GetToken(entry),
             CheckPaths = [.. local.View.Exposed.Values.Where(it => it.ProxyId == Id).Select(static it => it.Path)],
             WithheldPaths = NeighbourPorts.WithheldPaths(entry, local.View, local.Ports),
             BlockedPorts = NeighbourPorts.ForExtensions(entry, local.View, local.Ports),
         };
     }
 
-    private ProxyRegistration? OfCatalog(RenderContext context)
+    private ProxyRegistration? ReadFromCatalog(RenderContext context)
     {
         // Servers reject the request if the merged services of one node are too large. Each proxy then requests its own
         // settings, so that no service can block the others.

@@ -65,7 +65,7 @@ public sealed class XdsServer
         ReadNextFault = seams.ReadNextFault;
         var logger = seams.Loggers.CreateLogger<XdsServer>();
         var queries = new QueryRunner(new AgentQueries(agent, Time).FetchAsync, Time, new Jitter(seams.Random), logger);
-        Graph = new RenderGraph(SiteOf(agent, seams), queries.FollowAsync, logger);
+        Graph = new RenderGraph(BuildAgentSettings(agent, seams), queries.FollowAsync, logger);
         Log = new RenderLog(Time, logger);
         _reporter = new ProxyReporter(agent, this, Time, logger);
         Kept = new KeptProxies(Time);
@@ -168,7 +168,7 @@ public sealed class XdsServer
         ];
     }
 
-    internal string SigningKeyOf(IssuedCert leaf) => _agent.Certificates.GetDetails(leaf.CertPEM).AuthorityKeyId;
+    internal string ReadSigningKey(IssuedCert leaf) => _agent.Certificates.GetDetails(leaf.CertPEM).AuthorityKeyId;
 
     internal void Add(ProxyStream stream)
     {
@@ -228,7 +228,7 @@ public sealed class XdsServer
         }
     }
 
-    internal static AgentSettings SiteOf(LocalAgent agent, XdsSeams seams)
+    internal static AgentSettings BuildAgentSettings(LocalAgent agent, XdsSeams seams)
     {
         var own = agent.Config.Addresses.Advertise;
         List<(IPAddress, int)> sources =

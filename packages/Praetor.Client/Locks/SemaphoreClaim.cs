@@ -24,7 +24,7 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
     ) => client.KeyValue.ListAsync(prefix, query, cancellationToken);
 
     public bool IsFree(IReadOnlyList<KeyValueEntry> entries) =>
-        HoldersOf(entries) is { } holders
+        ParseHolders(entries) is { } holders
             ? holders.Count < limit
             : throw new PraetorConflictException(
                 $"The key {StateKey} exists, and is not a semaphore with the limit {limit}."
@@ -32,7 +32,7 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
 
     public KeyValueOperation[] Acquire(IReadOnlyList<KeyValueEntry> entries, string session)
     {
-        var holders = HoldersOf(entries) ?? [];
+        var holders = ParseHolders(entries) ?? [];
         var state = new SemaphoreState(limit, holders.Append(session).ToDictionary(it => it, _ => true));
         return
         [
@@ -52,12 +52,12 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
     }
 
     public bool IsHeld(IReadOnlyList<KeyValueEntry> entries, string session) =>
-        HoldersOf(entries)?.Contains(session) is true;
+        ParseHolders(entries)?.Contains(session) is true;
 
     public KeyValueOperation Release(string session) => new(KeyValueVerb.Delete, prefix + session);
 
     /// <summary>Null if the key is in use for something else. A semaphore without holders takes a new limit.</summary>
-    private List<string>? HoldersOf(IReadOnlyList<KeyValueEntry> entries)
+    private List<string>? ParseHolders(IReadOnlyList<KeyValueEntry> entries)
     {
         if (entries.FirstOrDefault(it => it.Key == StateKey) is not { } entry)
         {

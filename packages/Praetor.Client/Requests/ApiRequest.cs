@@ -181,7 +181,7 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
             {
                 // Unlike X-Consul-Token, this header is dropped by a handler that follows a redirect.
                 Authorization = string.IsNullOrEmpty(token) ? null : new("Bearer", token),
-                CacheControl = CacheControlOf(query),
+                CacheControl = BuildCacheControl(query),
                 // A rejection then arrives as a response, and not as a broken connection during the upload.
                 ExpectContinue = Upload is null ? null : true,
             },
@@ -193,7 +193,7 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
         Upload?.Invoke()
         ?? (Method == HttpMethod.Get && Body is null ? null : new ReadOnlyMemoryContent(Body.GetValueOrDefault()));
 
-    private static CacheControlHeaderValue? CacheControlOf(QueryOptions? query)
+    private static CacheControlHeaderValue? BuildCacheControl(QueryOptions? query)
     {
         if (query is null or { CacheMaxAge: null, CacheStaleIfError: null })
         {

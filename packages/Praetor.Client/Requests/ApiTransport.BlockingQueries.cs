@@ -27,7 +27,7 @@ internal sealed partial class ApiTransport
         using var single = query.Reservation is null ? new ConnectionReservation() : null;
         var reservation = query.Reservation ?? single!; // One of the two is set.
         var configuredToken = query.Token ?? _token.Key;
-        var anyIndex = KeyOf(_agents[0], request with { Options = query.After(1) }, configuredToken);
+        var anyIndex = BuildKey(_agents[0], request with { Options = query.After(1) }, configuredToken);
         reservation.Take(_budgetName, anyIndex, _connectionLimit);
         try
         {
@@ -37,7 +37,7 @@ internal sealed partial class ApiTransport
                 query.WaitIndex == 0
                     ? ExchangeAsync(agent, request, token, pool, cancellationToken)
                     : SharedQuery.JoinAsync(
-                        KeyOf(agent, request, token),
+                        BuildKey(agent, request, token),
                         abandoned => ExchangeAsync(agent, request, token, ConnectionPool.Waiting, abandoned),
                         cancellationToken
                     );
@@ -55,7 +55,7 @@ internal sealed partial class ApiTransport
         }
     }
 
-    private QueryKey KeyOf(Uri agent, ApiRequest request, string? token)
+    private QueryKey BuildKey(Uri agent, ApiRequest request, string? token)
     {
         using var message = request.ToMessage(agent, Datacenter, null);
         var url = $"{message.RequestUri?.AbsoluteUri} {message.Headers.CacheControl} {request.IsRaw}";

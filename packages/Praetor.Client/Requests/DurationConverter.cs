@@ -30,13 +30,13 @@ internal sealed partial class DurationConverter : JsonConverter<TimeSpan?>
         var ticks = match
             .Groups["number"]
             .Captures.Zip(match.Groups["unit"].Captures)
-            .Sum(it => decimal.Parse(it.First.Value, CultureInfo.InvariantCulture) * TicksOf(it.Second.Value));
+            .Sum(it => decimal.Parse(it.First.Value, CultureInfo.InvariantCulture) * GetTicksPerUnit(it.Second.Value));
         return match.Success && ticks <= long.MaxValue
             ? TimeSpan.FromTicks((long)(text[0] == '-' ? -ticks : ticks))
             : null;
     }
 
-    private static decimal TicksOf(string unit) =>
+    private static decimal GetTicksPerUnit(string unit) =>
         unit switch
         {
             "h" => TimeSpan.TicksPerHour,

@@ -20,7 +20,7 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
         return _schemes
             .Select(scheme =>
                 usable
-                    .Select(it => DestinationOf(it, scheme))
+                    .Select(it => ToDestination(it, scheme))
                     .OfType<Destination>()
                     .DistinctBy(it => it.Address)
                     .OrderBy(it => it.Address.AbsoluteUri, StringComparer.Ordinal)
@@ -65,9 +65,9 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
     private bool HasTag(ServiceEntry instance) =>
         tag is null || instance.Service.Tags.Contains(tag, StringComparer.OrdinalIgnoreCase);
 
-    private Destination? DestinationOf(ServiceEntry instance, string scheme)
+    private Destination? ToDestination(ServiceEntry instance, string scheme)
     {
-        var port = PortOf(instance.Service, ToHttp(scheme));
+        var port = FindPort(instance.Service, ToHttp(scheme));
         var weights = instance.Service.Weights;
         var weight = instance.Status == CheckStatus.Warning ? weights?.Warning : weights?.Passing;
         return
@@ -77,9 +77,9 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
             : null;
     }
 
-    private int PortOf(ServiceInstance service, string scheme)
+    private int FindPort(ServiceInstance service, string scheme)
     {
-        if (SchemeOf(service) == scheme)
+        if (ChooseScheme(service) == scheme)
         {
             return service.Port;
         }
@@ -89,7 +89,7 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
     }
 
     // An instance that names no scheme has the URL's last one, which is http for https+http.
-    private string SchemeOf(ServiceInstance service)
+    private string ChooseScheme(ServiceInstance service)
     {
         if (service.Meta.TryGetValue(OwnInstance.SchemeKey, out var scheme))
         {

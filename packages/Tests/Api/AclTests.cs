@@ -126,7 +126,7 @@ public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
         await _acl.UpdateBindingRuleAsync(rule.Id, rule);
         await _acl.UpdateAuthMethodAsync("ci", (await _acl.GetAuthMethodAsync("ci")).Value!);
 
-        var token = await _acl.LoginAsync(new() { AuthMethod = "ci", BearerToken = JwtOf(key) }, new() { Token = "" });
+        var token = await _acl.LoginAsync(new() { AuthMethod = "ci", BearerToken = CreateJwt(key) }, new() { Token = "" });
 
         Assert.Equal(TimeSpan.FromMinutes(90), Assert.Single((await _acl.ListAuthMethodsAsync()).Value).MaxTokenTtl);
         Assert.True(
@@ -157,7 +157,7 @@ public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
             (await _acl.PreviewTemplatedPolicyAsync("builtin/service", new() { Name = "web" })).Rules
         );
 
-    internal static string JwtOf(ECDsa key)
+    internal static string CreateJwt(ECDsa key)
     {
         var claims = $$"""{"sub":"build","exp":{{DateTimeOffset.UtcNow.AddMinutes(2).ToUnixTimeSeconds()}}}""";
         var signed = $"{Encode("""{"alg":"ES256"}""")}.{Encode(claims)}";

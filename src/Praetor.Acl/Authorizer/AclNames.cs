@@ -36,10 +36,10 @@ public static class AclNames
         $"Valid resources are {string.Join(", ", Resources)}. Valid access levels are read and write. "
         + "The key resource also accepts list.";
 
-    public static AclResource? ResourceOf(string name) =>
+    public static AclResource? ParseResource(string name) =>
         Array.IndexOf(Resources, name) is >= 0 and var at ? (AclResource)at : null;
 
-    public static AclAccess? AccessOf(string name) =>
+    public static AclAccess? ParseAccess(string name) =>
         Array.IndexOf(Accesses, name) is >= 0 and var at ? (AclAccess)at : null;
 
     extension(AclResource resource)

@@ -51,13 +51,13 @@ public static class AuthorizationQueries
 
     public static RpcResult<(AclResource Resource, AclAccess Access)> Parse(AclAuthorizationRequest query)
     {
-        if (AclNames.ResourceOf(query.Resource) is not { } resource)
+        if (AclNames.ParseResource(query.Resource) is not { } resource)
         {
             return RpcError.Invalid($"Invalid ACL resource requested: {GoQuote.Quote(query.Resource)}");
         }
 
         return
-            AclNames.AccessOf(NameCase.Lower(query.Access)) is { } access
+            AclNames.ParseAccess(NameCase.Lower(query.Access)) is { } access
             && (access != AclAccess.List || resource == AclResource.Key)
             ? (resource, access)
             : RpcError.Invalid($"Invalid access level for {resource.Name} resource: {query.Access}");

@@ -23,7 +23,7 @@ public static class Explanations
         var allows = permissions.Rules.Allows(deciding, resource, access);
         var rules = permissions
             .Sources.SelectMany(source =>
-                RulesOf(source).Where(Matches).Select(rule => Describe(rule, source, rule == deciding))
+                ParseRules(source).Where(Matches).Select(rule => Describe(rule, source, rule == deciding))
             )
             .ToList();
         var verdict =
@@ -33,7 +33,7 @@ public static class Explanations
         {
             AccessorID = permissions.AccessorId,
             Allow = allows,
-            Reason = ReasonOf(permissions, rules, verdict),
+            Reason = DescribeReason(permissions, rules, verdict),
             Rules = [.. rules.Where(rule => rule.Decides), .. rules.Where(rule => !rule.Decides)],
         };
 
@@ -42,11 +42,11 @@ public static class Explanations
             rule == deciding || (rule.Resource == (deciding?.Resource ?? resource) && rule.Matches(bytes));
     }
 
-    private static string ReasonOf(Authorizer permissions, List<AclExplainedRule> rules, string verdict)
+    private static string DescribeReason(Authorizer permissions, List<AclExplainedRule> rules, string verdict)
     {
         if (rules.Find(rule => rule.Decides) is { } first)
         {
-            return $"The rule {first.Rule} ({first.Level}) of {OriginOf(first)} {verdict}.";
+            return $"The rule {first.Rule} ({first.Level}) of {DescribeOrigin(first)} {verdict}.";
         }
 
         if (permissions.Token is null)
@@ -57,13 +57,13 @@ public static class Explanations
         return $"None of the token's rules applies in this datacenter, and the default policy {verdict}.";
     }
 
-    private static IReadOnlyList<Rule> RulesOf(RuleSource source) =>
+    private static IReadOnlyList<Rule> ParseRules(RuleSource source) =>
         PolicyParser.TryParse(source.Text, out var rules, out _) ? rules : [];
 
     private static AclExplainedRule Describe(Rule rule, RuleSource source, bool decides) =>
         new()
         {
-            Rule = TextOf(rule),
+            Rule = FormatRule(rule),
             Level = NameCase.Lower(rule.Level.ToString()),
             Source = source.Kind,
             SourceID = source.Id,
@@ -73,11 +73,11 @@ public static class Explanations
             Decides = decides,
         };
 
-    private static string TextOf(Rule rule)
+    private static string FormatRule(Rule rule)
     {
         if (rule.Resource == AclResource.Intention)
         {
-            return TextOf(rule with { Resource = AclResource.Service }) + " intentions";
+            return FormatRule(rule with { Resource = AclResource.Service }) + " intentions";
         }
 
         if (rule.Resource.HasNames)
@@ -88,7 +88,7 @@ public static class Explanations
         return rule.Resource.Name;
     }
 
-    private static string OriginOf(AclExplainedRule rule) =>
+    private static string DescribeOrigin(AclExplainedRule rule) =>
         $"{rule.Source.Replace('-', ' ')} {GoQuote.Quote(rule.SourceName)}"
         + (rule.RoleID.Length > 0 ? $" of role {GoQuote.Quote(rule.RoleName)}" : "");
 }

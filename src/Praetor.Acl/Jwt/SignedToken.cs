@@ -40,7 +40,7 @@ public sealed class SignedToken
             // Tokens come from files, which may have line breaks.
             var parts = string.Concat(text.Split()).Split('.');
             AuthMethodException.ThrowIf(parts.Length != 3, "square/go-jose: compact JWS format must have three parts");
-            var decoded = Array.ConvertAll(parts, BytesOf);
+            var decoded = Array.ConvertAll(parts, DecodeBase64Url);
             var header = ForeignJson.Read(decoded[0]);
             AuthMethodException.ThrowIf(
                 header["crit"].Value is not null,
@@ -66,7 +66,7 @@ public sealed class SignedToken
     /// does.
     /// </summary>
     /// <exception cref="AuthMethodException">The text is malformed.</exception>
-    public static byte[] BytesOf(string text)
+    public static byte[] DecodeBase64Url(string text)
     {
         var illegal = text.AsSpan().IndexOfAnyExcept(Alphabet);
         return illegal >= 0 || text.Length % 4 == 1

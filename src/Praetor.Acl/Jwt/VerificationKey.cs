@@ -19,13 +19,13 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
 
     /// <summary>The usable keys of a key set (RFC 7517, section 5).</summary>
     /// <exception cref="AuthMethodException">The value is not a key set, or has too many keys.</exception>
-    public static List<VerificationKey> SetOf(ForeignJson set) =>
+    public static List<VerificationKey> ParseKeySet(ForeignJson set) =>
         set["keys"].Value is IReadOnlyList<object?> { Count: <= KeysMax }
-            ? [.. set["keys"].Items.Select(OfJwk).OfType<VerificationKey>()]
+            ? [.. set["keys"].Items.Select(FromJwk).OfType<VerificationKey>()]
             : throw new AuthMethodException($"the response is not a set of at most {KeysMax} keys");
 
     /// <summary>The key in the PEM text of a public key or a certificate; null if there is none.</summary>
-    public static VerificationKey? OfPem(string pem)
+    public static VerificationKey? FromPem(string pem)
     {
         if (!PemEncoding.TryFind(pem, out var fields))
         {
@@ -51,7 +51,7 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
     /// <summary>
     /// Parses a JSON Web Key (RFC 7517). Returns null if the key is malformed, or has an unsupported type or use.
     /// </summary>
-    public static VerificationKey? OfJwk(ForeignJson jwk)
+    public static VerificationKey? FromJwk(ForeignJson jwk)
     {
         // Only the public numbers are passed on: the library would also take a secret from `k`, and prefer a
         // certificate in `x5c`.
@@ -104,7 +104,7 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
     {
         try
         {
-            return Base64UrlEncoder.Encode(SignedToken.BytesOf(member.Text.TrimEnd('=')));
+            return Base64UrlEncoder.Encode(SignedToken.DecodeBase64Url(member.Text.TrimEnd('=')));
         }
         catch (AuthMethodException)
         {

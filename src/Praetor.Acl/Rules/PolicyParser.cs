@@ -77,7 +77,7 @@ public static class PolicyParser
     {
         var isPrefix = entry.Key.EndsWith(PrefixSuffix, StringComparison.OrdinalIgnoreCase);
         var kind = (isPrefix ? entry.Key[..^PrefixSuffix.Length] : entry.Key).ToLowerInvariant();
-        if (AclNames.ResourceOf(kind) is not { } resource || resource == AclResource.Intention)
+        if (AclNames.ParseResource(kind) is not { } resource || resource == AclResource.Intention)
         {
             return null;
         }
@@ -140,13 +140,13 @@ public static class PolicyParser
         var kind = rule.Resource.Name + (rule.IsPrefix ? PrefixSuffix : "");
         if (ParseLevel(policy, rule.Resource) is not { } level)
         {
-            return $"Invalid {kind} policy: {GoSyntaxOf(rule, (policy, intentions))}";
+            return $"Invalid {kind} policy: {FormatAsGoValue(rule, (policy, intentions))}";
         }
 
         var explicitLevel = ParseLevel(intentions, AclResource.Intention);
         if (explicitLevel is null && intentions.Length > 0)
         {
-            return $"Invalid {kind} intentions policy: {GoSyntaxOf(rule, (policy, intentions))}";
+            return $"Invalid {kind} intentions policy: {FormatAsGoValue(rule, (policy, intentions))}";
         }
 
         rules.Add(rule with { Level = level });
@@ -182,7 +182,7 @@ public static class PolicyParser
     private static string NoText(ValueNode at, string key) => $"{Unreadable}At {at.Position}: {key}: expected a string";
 
     /// <summary>Consul's errors show the rejected rule as a Go value.</summary>
-    private static string GoSyntaxOf(Rule rule, (string Policy, string Intentions) written)
+    private static string FormatAsGoValue(Rule rule, (string Policy, string Intentions) written)
     {
         const string Enterprise = ", EnterpriseRule:acl.EnterpriseRule{}";
         var (begin, end) = rule.Resource switch

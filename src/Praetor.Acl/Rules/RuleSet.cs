@@ -25,7 +25,7 @@ public sealed class RuleSet
         AllowsEverything = true;
         for (var resource = default(AclResource); (int)resource < _tables.Length; resource++)
         {
-            _tables[(int)resource] = TableOf(resource);
+            _tables[(int)resource] = BuildTable(resource);
             _readable |= Allows(DecideAll(resource, AclAccess.Read, []), resource, AclAccess.Read)
                 ? 1 << (int)resource
                 : 0;
@@ -96,7 +96,7 @@ public sealed class RuleSet
         return BinaryPrimitives.ReadUInt64BigEndian(hash.GetHashAndReset());
     }
 
-    private RuleTable TableOf(AclResource resource)
+    private RuleTable BuildTable(AclResource resource)
     {
         if (Array.FindAll(_rules, rule => rule.Resource == resource) is { Length: > 0 } own)
         {
@@ -105,7 +105,7 @@ public sealed class RuleSet
 
         if (resource is AclResource.Mesh or AclResource.Peering)
         {
-            return TableOf(AclResource.Operator);
+            return BuildTable(AclResource.Operator);
         }
 
         return RuleTable.Empty;

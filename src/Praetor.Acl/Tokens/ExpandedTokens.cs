@@ -8,7 +8,7 @@ namespace Praetor.Acl.Tokens;
 /// <summary>Computes the permissions of a token from the reply to an expanded read.</summary>
 public static class ExpandedTokens
 {
-    public static RpcResult<Permissions> PermissionsOf(RpcResult<AclTokenReply> result, string datacenter)
+    public static RpcResult<Permissions> ToPermissions(RpcResult<AclTokenReply> result, string datacenter)
     {
         if (!result.TryGet(out var reply, out var error))
         {

@@ -57,7 +57,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
             RoleIDs = ids,
         };
         return _roles.GetAsync(
-            KeyOf(secret, ids),
+            BuildKey(secret, ids),
             stopping => CallServerAsync(AclMethods.RoleResolve, request, stopping),
             cancellationToken
         );
@@ -76,7 +76,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
             PolicyIDs = ids,
         };
         return _policies.GetAsync(
-            KeyOf(secret, ids),
+            BuildKey(secret, ids),
             async stopping =>
                 (await CallServerAsync(AclMethods.PolicyResolve, request, stopping)).TryGet(
                     out var reply,
@@ -95,7 +95,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
     public void Invalidate(string secret, string[] roleIds)
     {
         _tokens.Remove(secret);
-        _roles.Remove(KeyOf(secret, roleIds));
+        _roles.Remove(BuildKey(secret, roleIds));
     }
 
     // Replies are cached for each token, and thousands of tokens may have the same large policy.
@@ -106,7 +106,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         };
 
     // The key includes the secret, because the server's reply depends on the requesting token.
-    private static string KeyOf(string secret, string[] ids) => string.Join(' ', [secret, .. ids]);
+    private static string BuildKey(string secret, string[] ids) => string.Join(' ', [secret, .. ids]);
 
     /// <summary>
     /// Calls any server, and retries at the leader after a denial, because a follower may not have a new token yet.

@@ -32,7 +32,7 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
                 return error;
             }
 
-            var roleIds = IdsOf(token.Roles ?? []);
+            var roleIds = ListIds(token.Roles ?? []);
             if (
                 (await RolesAsync(roleIds, cancellationToken)).TryGet(out var roles, out error)
                 && (await PoliciesAsync(token, roles, cancellationToken)).TryGet(out var policyById, out error)
@@ -112,7 +112,7 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
     {
         if (
             state is { HasAllPolicies: true }
-            || IdsOf(roles.SelectMany(role => role.Policies ?? []).Concat(token.Policies ?? []))
+            || ListIds(roles.SelectMany(role => role.Policies ?? []).Concat(token.Policies ?? []))
                 is not { Length: > 0 } ids
         )
         {
@@ -139,5 +139,5 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
         return cached.Reply;
     }
 
-    private static string[] IdsOf(IEnumerable<AclLink> links) => [.. links.Select(link => link.ID).Distinct()];
+    private static string[] ListIds(IEnumerable<AclLink> links) => [.. links.Select(link => link.ID).Distinct()];
 }

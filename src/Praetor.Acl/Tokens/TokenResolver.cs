@@ -98,7 +98,7 @@ public sealed class TokenResolver : IDisposable
     /// </summary>
     public ClientId GetClient(string secret, IPAddress? address)
     {
-        var withoutToken = ClientId.OfAddress(
+        var withoutToken = ClientId.FromAddress(
             address,
             Settings.AllowsByDefault ? ClientLevel.Normal : ClientLevel.Anonymous
         );
@@ -109,13 +109,13 @@ public sealed class TokenResolver : IDisposable
 
         if (_resolved.Find(secret) is { } known)
         {
-            return ClientId.OfToken(known.Permissions.AccessorId);
+            return ClientId.FromToken(known.Permissions.AccessorId);
         }
 
         var view = _seams.State?.UnconfirmedView;
         if (view?.Token(secret) is { } token)
         {
-            return ClientId.OfToken(token.AccessorID);
+            return ClientId.FromToken(token.AccessorID);
         }
 
         // A client agent forwards most requests without resolving their tokens, so it cannot tell that a token is
@@ -124,7 +124,7 @@ public sealed class TokenResolver : IDisposable
             view is { HasAllTokens: true }
             && !SecretText.Matches(secret, view.ServerSecret)
             && !SecretText.Matches(secret, AgentTokens[AgentTokenKind.AgentRecovery]);
-        return isInvalid ? withoutToken : ClientId.OfAddress(address);
+        return isInvalid ? withoutToken : ClientId.FromAddress(address);
     }
 
     /// <summary>Resolves a token in the background, so that <see cref="GetClient"/> knows it from then on.</summary>

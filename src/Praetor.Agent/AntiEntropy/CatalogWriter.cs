@@ -45,7 +45,7 @@ internal sealed partial class CatalogWriter(
         }
 
         // 2. Write the services and checks concurrently.
-        var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_rejected.RoundOf(local.View));
+        var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_rejected.PlanRound(local.View));
 
         var writers = Enumerable
             .Range(0, Math.Min(UnderWayMax, pending.Count))
@@ -83,7 +83,7 @@ internal sealed partial class CatalogWriter(
     }
 
     private ValueTask WriteAsync(PendingSync item, WriteOutcome outcome, CancellationToken cancellationToken) =>
-        WriteAsync(SyncPlan.StepOf(item, local.View, node(), tokens()), outcome, cancellationToken);
+        WriteAsync(SyncPlan.PlanStep(item, local.View, node(), tokens()), outcome, cancellationToken);
 
     private async ValueTask WriteAsync(SyncStep? step, WriteOutcome outcome, CancellationToken cancellationToken)
     {
@@ -111,7 +111,7 @@ internal sealed partial class CatalogWriter(
                     outcome.HasFailures = true;
                 }
 
-                var fallback = DeniedChecks.FallbackOf(step, local.View, node(), tokens());
+                var fallback = DeniedChecks.PlanFallback(step, local.View, node(), tokens());
                 await WriteAsync(fallback, outcome, cancellationToken);
                 break;
             case { } error:

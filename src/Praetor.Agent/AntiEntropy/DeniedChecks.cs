@@ -13,7 +13,7 @@ namespace Praetor.Agent.AntiEntropy;
 internal static class DeniedChecks
 {
     /// <summary>The step that takes the affected instances out of DNS; null if there is none.</summary>
-    public static SyncStep? FallbackOf(SyncStep denied, LocalView view, LocalNode node, SyncTokens tokens)
+    public static SyncStep? PlanFallback(SyncStep denied, LocalView view, LocalNode node, SyncTokens tokens)
     {
         if (denied is not SyncStep.Register register)
         {

@@ -7,7 +7,7 @@ internal readonly record struct PendingSync(string? ServiceId, string? CheckId)
 {
     public static PendingSync OfNode => default;
 
-    public static PendingSync OfService(string id) => new(id, null);
+    public static PendingSync ForService(string id) => new(id, null);
 
-    public static PendingSync OfCheck(string id) => new(null, id);
+    public static PendingSync ForCheck(string id) => new(null, id);
 }

@@ -33,13 +33,13 @@ internal sealed class RejectedRecords
     }
 
     /// <summary>Returns the pending writes for one round, with only a few of the rejected records.</summary>
-    public IEnumerable<IReadOnlyList<PendingSync>> RoundOf(LocalView view)
+    public IEnumerable<IReadOnlyList<PendingSync>> PlanRound(LocalView view)
     {
         var repeated = 0;
         foreach (var items in SyncPlan.Pending(view))
         {
             if (
-                RecordOf(items[0], view) is not { } record
+                FindRecord(items[0], view) is not { } record
                 || !_records.TryGetValue(record, out _)
                 || ++repeated <= PerRoundMax
             )
@@ -53,7 +53,7 @@ internal sealed class RejectedRecords
         isRejected ? _records.TryAdd(record, null) : !_records.Remove(record);
 
     /// <summary>Null for a removal, and for a check that is not sent yet.</summary>
-    private static object? RecordOf(PendingSync item, LocalView view) =>
+    private static object? FindRecord(PendingSync item, LocalView view) =>
         item.ServiceId is { } id ? view.Service(id)?.Service
         : view.Check(item.CheckId ?? "")?.Check is { } check
         && view.Service(check.ServiceID) is not { AwaitsCentralConfig: true }

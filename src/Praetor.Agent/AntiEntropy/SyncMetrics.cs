@@ -32,9 +32,9 @@ internal sealed class SyncMetrics(Meter meter)
         "Check deregistrations that ACLs denied"
     );
 
-    public void Denied(SyncStep step) => CounterOf(step).Add(1);
+    public void Denied(SyncStep step) => ChooseCounter(step).Add(1);
 
-    private Counter<long> CounterOf(SyncStep step) =>
+    private Counter<long> ChooseCounter(SyncStep step) =>
         step switch
         {
             SyncStep.Register { Service: not null } => _service,

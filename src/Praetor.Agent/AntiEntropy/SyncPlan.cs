@@ -18,13 +18,13 @@ internal static class SyncPlan
     {
         var services = view.DueServices.ToDictionary(
             static id => id,
-            static id => new List<PendingSync> { PendingSync.OfService(id) },
+            static id => new List<PendingSync> { PendingSync.ForService(id) },
             StringComparer.Ordinal
         );
         var alone = new List<List<PendingSync>>();
         foreach (var entry in view.DueChecks.OrderBy(static it => it.Registration))
         {
-            var item = PendingSync.OfCheck(entry.Check.CheckID);
+            var item = PendingSync.ForCheck(entry.Check.CheckID);
             if (services.TryGetValue(entry.Check.ServiceID, out var items))
             {
                 items.Add(item);
@@ -39,14 +39,14 @@ internal static class SyncPlan
     }
 
     /// <summary>Returns the request that an item needs now, or null if it needs none.</summary>
-    public static SyncStep? StepOf(PendingSync item, LocalView view, LocalNode node, SyncTokens tokens) =>
+    public static SyncStep? PlanStep(PendingSync item, LocalView view, LocalNode node, SyncTokens tokens) =>
         item switch
         {
             { ServiceId: { } id } => view.Services.TryGetValue(id, out var service)
-                ? StepOf(service, view, node, tokens)
+                ? PlanStep(service, view, node, tokens)
                 : null,
             { CheckId: { } id } => view.Checks.TryGetValue(id, out var check)
-                ? StepOf(check, view, node, tokens)
+                ? PlanStep(check, view, node, tokens)
                 : null,
             _ => view.IsNodeInSync ? null : new SyncStep.Register(NodeRegistration(view, node, tokens), null, []),
         };
@@ -58,12 +58,12 @@ internal static class SyncPlan
             Token = tokens.OwnToken,
         };
 
-    private static SyncStep? StepOf(ServiceEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
+    private static SyncStep? PlanStep(ServiceEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
         entry.IsDeleted ? RemoveService(view, node, tokens, entry)
         : entry.IsInSync || entry.AwaitsCentralConfig || view.IsWithheld(entry) ? null
         : RegisterService(view, node, tokens, entry);
 
-    private static SyncStep? StepOf(CheckEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
+    private static SyncStep? PlanStep(CheckEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
         entry.IsDeleted ? RemoveCheck(view, node, tokens, entry)
         // The check's request would contain its service.
         : entry.IsInSync

@@ -14,22 +14,22 @@ internal static class SyncTiming
     /// <summary>
     /// The factor by which intervals are stretched: 1, and 1 more for each doubling beyond 128 members.
     /// </summary>
-    public static int ScaleOf(int members) =>
+    public static int ComputeScale(int members) =>
         members <= MembersUnscaled ? 1 : (int)Math.Ceiling(Math.Log2(members) - Math.Log2(MembersUnscaled)) + 1;
 
     /// <summary>The time between two full syncs.</summary>
     public static TimeSpan NextFull(TimeSpan interval, int members, Random random) =>
-        interval + interval * ScaleOf(members) * random.NextDouble();
+        interval + interval * ComputeScale(members) * random.NextDouble();
 
     /// <summary>
     /// The delay before a full sync after an election or after a server joins. It is at most a second in small
     /// datacenters.
     /// </summary>
-    public static TimeSpan Soon(int members, Random random) => SoonMax * ScaleOf(members) * random.NextDouble();
+    public static TimeSpan Soon(int members, Random random) => SoonMax * ComputeScale(members) * random.NextDouble();
 
     /// <summary>The time between a failure and the next attempt.</summary>
     public static TimeSpan Retry(int members, Random random) =>
-        RetryBase + RetryBase * ScaleOf(members) * random.NextDouble();
+        RetryBase + RetryBase * ComputeScale(members) * random.NextDouble();
 
     /// <summary>
     /// The retry delay while there is no leader. It starts short, because elections are short, and doubles up to a

@@ -52,7 +52,7 @@ public sealed partial class AuditWriter(
             var count = 0;
             for (; _lines.WrittenCount < BatchBytes && _queue.Reader.TryRead(out var next); count++)
             {
-                AuditJson.WriteEvent(_lines, next.At, next.Event, await CallerOfAsync(next.At, next.Event, stopping));
+                AuditJson.WriteEvent(_lines, next.At, next.Event, await ResolveCallerAsync(next.At, next.Event, stopping));
             }
 
             WriteBatch(count);
@@ -82,7 +82,7 @@ public sealed partial class AuditWriter(
     /// Waits for the token's resolution. Returns null if it fails, or if it is still pending when the event gets too
     /// old, the queue is half full or the agent stops.
     /// </summary>
-    private async ValueTask<Authorizer?> CallerOfAsync(
+    private async ValueTask<Authorizer?> ResolveCallerAsync(
         DateTimeOffset at,
         AuditEvent audited,
         CancellationToken stopping

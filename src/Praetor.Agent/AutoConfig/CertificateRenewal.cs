@@ -78,7 +78,7 @@ internal sealed partial class CertificateRenewal(
         }
 
         var now = seams.Time.GetUtcNow();
-        var roots = KnownRoots.Of(reply, _roots, now);
+        var roots = KnownRoots.FromReply(reply, _roots, now);
         (_roots, _reached) = (roots, seams.Time.GetTimestamp());
         if (
             now < Leaf.DueAt(roots, isWaiting: true)
@@ -150,7 +150,7 @@ internal sealed partial class CertificateRenewal(
         {
             ActiveRootId = enrollment.Response.CARoots?.ActiveRootID ?? "",
         };
-        return _source.LeafOf(certificate, roots);
+        return _source.CreateLeaf(certificate, roots);
     }
 
     [LoggerMessage(

@@ -131,7 +131,7 @@ public sealed class AgentCache(
                 );
         }
 
-        var key = KeyOf(method, request);
+        var key = BuildKey(method, request);
         if (key.Request.Length > RequestLengthMax)
         {
             _metrics.Bypassed();
@@ -169,7 +169,7 @@ public sealed class AgentCache(
     )
         where TRequest : QueryOptions
     {
-        var key = KeyOf(method, request);
+        var key = BuildKey(method, request);
         if (!request.MustRevalidate && Find(key) is KeptReply<TReply> { HasOtherPermissions: false } kept)
         {
             var age = time.GetElapsedTime(kept.Fetched);
@@ -325,7 +325,7 @@ public sealed class AgentCache(
     /// <summary>Records the size of an entry's new reply, and evicts entries until the cache fits its limit.</summary>
     private void Measure(CacheKey key, CacheEntry entry, RpcMethod method, object? reply)
     {
-        var replyBytes = Math.Max(reply is null ? 0 : method.MemoryOf(reply), ReplyCopies.BytesOf(reply));
+        var replyBytes = Math.Max(reply is null ? 0 : method.EstimateMemory(reply), ReplyCopies.GetBytes(reply));
         var bytes = key.Request.Length + replyBytes + entry.QueryBytes;
         lock (_gate)
         {
@@ -362,7 +362,7 @@ public sealed class AgentCache(
     }
 
     /// <summary>Builds the cache key, which omits the request's options for blocking and freshness.</summary>
-    private static CacheKey KeyOf<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request)
+    private static CacheKey BuildKey<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request)
         where TRequest : QueryOptions
     {
         var requested = (TRequest)(

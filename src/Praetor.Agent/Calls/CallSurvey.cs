@@ -36,9 +36,9 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
             return error;
         }
 
-        _involved.AddRange(callers.Select(it => (source.ServiceName, source.Datacenter, NamesOf(it))));
-        _steps.Add(CallSteps.OfCallers(source.ServiceName, callers, destination));
-        _steps.Add(CallSteps.OfRoute(destination, resolvers.Take(TargetsMax).Select(static it => it[0])));
+        _involved.AddRange(callers.Select(it => (source.ServiceName, source.Datacenter, KeepOnlyNames(it))));
+        _steps.Add(CallSteps.CheckCallers(source.ServiceName, callers, destination));
+        _steps.Add(CallSteps.DescribeRoute(destination, resolvers.Take(TargetsMax).Select(static it => it[0])));
         var left = TargetsMax;
         foreach (var targets in resolvers)
         {
@@ -73,14 +73,14 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         var edges = (reply.Edges ?? []).Where(it =>
             it.Source == source.ServiceName && targets.Contains(it.Destination)
         );
-        _steps.AddRange(CallSteps.OfTraffic(destination, edges));
+        _steps.AddRange(CallSteps.CheckTraffic(destination, edges));
     }
 
     /// <summary>
     /// Keeps only the fields that identify the proxy's report. Whole instances would keep the replies for all targets
     /// in memory.
     /// </summary>
-    private static CheckServiceNode NamesOf(CheckServiceNode instance) =>
+    private static CheckServiceNode KeepOnlyNames(CheckServiceNode instance) =>
         new()
         {
             Node = new() { Name = instance.Node?.Name ?? "" },
@@ -122,7 +122,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
     )
     {
         var upstream = callers
-            .Select(it => CallSteps.UpstreamOf(it, destination))
+            .Select(it => CallSteps.FindUpstream(it, destination))
             .FirstOrDefault(static it => it is not null);
         if (upstream is { DestinationPeer: { Length: > 0 } peer })
         {
@@ -142,7 +142,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         };
         var result = await agent.Server.CallAsync(DiscoveryChainMethods.Get, request, aborted);
         return result.TryGet(out var reply, out var error)
-            ? CallSteps.TargetsOf(reply.Chain ?? DiscoveryChain.Empty)
+            ? CallSteps.ListTargets(reply.Chain ?? DiscoveryChain.Empty)
             : error;
     }
 
@@ -192,10 +192,10 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
 
         if (target.Peer.Length == 0)
         {
-            _involved.AddRange(instances.Select(it => (target.Service, target.Datacenter, NamesOf(it))));
+            _involved.AddRange(instances.Select(it => (target.Service, target.Datacenter, KeepOnlyNames(it))));
         }
 
-        return CallSteps.OfInstances(target, instances);
+        return CallSteps.CheckInstances(target, instances);
     }
 
     private async ValueTask<CallStep> ExamineIntentionsAsync(ChainTarget target)
@@ -212,7 +212,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         {
             Datacenter = source.Datacenter,
             Token = source.Token,
-            Match = IntentionQueryMatch.OfDestination(target.Service),
+            Match = IntentionQueryMatch.ForDestination(target.Service),
         };
         var result = await agent.Server.CallAsync(IntentionMethods.Match, request, aborted);
         if (!result.TryGet(out var reply, out var error))
@@ -221,7 +221,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         var deciding = IntentionSet.Deciding(reply.Matches is [{ } all] ? all : [], source.ServiceName, target.Service);
-        return CallSteps.OfIntention(deciding, target.Service, agent.Config.Acl.Settings.ProxiesAllowWithoutIntention);
+        return CallSteps.CheckIntention(deciding, target.Service, agent.Config.Acl.Settings.ProxiesAllowWithoutIntention);
     }
 
     private async ValueTask ExamineProxiesAsync()
@@ -233,7 +233,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
             var result = await agent.Server.CallAsync(TopologyMethods.ListProxies, request, aborted);
             _steps.AddRange(
                 result.TryGet(out var reply, out var error)
-                    ? CallSteps.OfProxies(service, instances, reply.Proxies ?? [], agent.Time.GetUtcNow())
+                    ? CallSteps.CheckProxies(service, instances, reply.Proxies ?? [], agent.Time.GetUtcNow())
                     : [CallSteps.Unexamined(service, error.Text)]
             );
         }

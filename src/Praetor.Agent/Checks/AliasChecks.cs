@@ -63,7 +63,7 @@ internal sealed class AliasChecks(
                 }
 
                 seen = current;
-                nodes.Follow(view.AliasChecks.Where(IsRemote).Select(NodeOf).ToHashSet(), stopping);
+                nodes.Follow(view.AliasChecks.Where(IsRemote).Select(GetTargetNode).ToHashSet(), stopping);
                 await UpdateAsync(view, stopping);
             }
         }
@@ -82,13 +82,13 @@ internal sealed class AliasChecks(
         }
 
         using var late = new ResettableTimeout(TokensWaitMax, time, stopping);
-        var ofNode = AliasHealth.FailureOfNode(view, InnerResultOf);
+        var ofNode = AliasHealth.FailureOfNode(view, FindInnerResult);
         foreach (var entry in view.AliasChecks)
         {
             var found = IsRemote(entry)
-                ? RemoteResultOf(entry)
+                ? FindRemoteResult(entry)
                 : await AsSeenAsync(
-                    AliasHealth.ResultOf(view, entry.Check.CheckID, GetCheckType(entry), ofNode, InnerResultOf),
+                    AliasHealth.ComputeResult(view, entry.Check.CheckID, GetCheckType(entry), ofNode, FindInnerResult),
                     entry,
                     late
                 );
@@ -137,31 +137,31 @@ internal sealed class AliasChecks(
     }
 
     /// <summary>The result; null while nothing is known about the other node.</summary>
-    private ProbeResult? RemoteResultOf(CheckEntry entry)
+    private ProbeResult? FindRemoteResult(CheckEntry entry)
     {
         // As in Consul, a single error changes nothing, because it is normal when a server restarts.
-        if (nodes.FindRepeatedError(NodeOf(entry)) is { } error)
+        if (nodes.FindRepeatedError(GetTargetNode(entry)) is { } error)
         {
             return new(HealthStatus.Critical, $"Failure checking aliased node or service: {error.Text}");
         }
 
-        if (nodes.Find(NodeOf(entry)) is not { } health)
+        if (nodes.Find(GetTargetNode(entry)) is not { } health)
         {
             return null;
         }
 
-        var result = AliasHealth.ResultOf(health, GetCheckType(entry));
+        var result = AliasHealth.ComputeResult(health, GetCheckType(entry));
         return result with { Output = CheckOutput.Shorten(result.Output, RemoteOutputMax) };
     }
 
     /// <summary>The result of a nested alias check that targets another node; null if it targets this node.</summary>
-    private ProbeResult? InnerResultOf(CheckEntry entry) =>
-        IsRemote(entry) ? RemoteResultOf(entry) ?? new ProbeResult(entry.Check.Status, entry.Check.Output) : null;
+    private ProbeResult? FindInnerResult(CheckEntry entry) =>
+        IsRemote(entry) ? FindRemoteResult(entry) ?? new ProbeResult(entry.Check.Status, entry.Check.Output) : null;
 
     private bool IsRemote(CheckEntry entry) =>
         GetCheckType(entry).AliasNode is { Length: > 0 } name && !NameCase.Same(name, nodeName);
 
-    private RemoteNode NodeOf(CheckEntry entry) => new(GetCheckType(entry).AliasNode, tokenOf(entry));
+    private RemoteNode GetTargetNode(CheckEntry entry) => new(GetCheckType(entry).AliasNode, tokenOf(entry));
 
     private static CheckType GetCheckType(CheckEntry entry) => entry.Type!; // An alias check has one.
 }

@@ -23,7 +23,7 @@ internal static class AliasHealth
     /// <param name="view">The agent's services and checks.</param>
     /// <param name="remote">Returns the result of a remote alias, or null for a local alias.</param>
     public static AliasResult? FailureOfNode(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
-        FailureOf(view, new CheckType(), owners: [], remote);
+        FindFailure(view, new CheckType(), owners: [], remote);
 
     /// <summary>
     /// The result of an alias check of this node: the worst status of the service's checks and the node's.
@@ -33,7 +33,7 @@ internal static class AliasHealth
     /// <param name="type">What it aliases.</param>
     /// <param name="ofNode">The <see cref="FailureOfNode"/> of this view.</param>
     /// <param name="remote">Returns the result of a remote alias, or null for a local alias.</param>
-    public static AliasResult ResultOf(
+    public static AliasResult ComputeResult(
         LocalView view,
         string aliasId,
         CheckType type,
@@ -42,7 +42,7 @@ internal static class AliasHealth
     )
     {
         // At equal severity, prefer the service's failure, because the node's failure may come from this same alias.
-        var ofService = FailureOf(view, type, owners: [""], remote);
+        var ofService = FindFailure(view, type, owners: [""], remote);
         var isNodeWorse =
             ofNode?.Result.Status == HealthStatus.Critical && ofService?.Result.Status != HealthStatus.Critical;
         var failure = isNodeWorse ? ofNode : ofService ?? ofNode;
@@ -52,7 +52,7 @@ internal static class AliasHealth
     /// <summary>
     /// The result of an alias of another node. It uses the latest results of that node's alias checks.
     /// </summary>
-    public static ProbeResult ResultOf(NodeHealth node, CheckType type)
+    public static ProbeResult ComputeResult(NodeHealth node, CheckType type)
     {
         if (type.AliasService.Length > 0 && !node.ServiceIds.Contains(type.AliasService))
         {
@@ -89,7 +89,7 @@ internal static class AliasHealth
     /// <remarks>
     /// <paramref name="owners"/> holds the IDs of the services already visited. The empty ID stands for the node.
     /// </remarks>
-    private static AliasResult? FailureOf(
+    private static AliasResult? FindFailure(
         LocalView view,
         CheckType type,
         HashSet<string> owners,
@@ -113,7 +113,7 @@ internal static class AliasHealth
                 {
                     if (remote(entry) is not { } result)
                     {
-                        aliases.Enqueue((inner, PrefixOf(alias.Prefix, check), alias.Path.Push(check)));
+                        aliases.Enqueue((inner, BuildPrefix(alias.Prefix, check), alias.Path.Push(check)));
                         continue;
                     }
 
@@ -138,11 +138,11 @@ internal static class AliasHealth
         new(HealthStatus.Critical, $"{prefix}Service {type.AliasService} could not be found on node {type.AliasNode}");
 
     private static ProbeResult Failing(string prefix, HealthCheck check) =>
-        new(check.Status, PrefixOf(prefix, check) + check.Output);
+        new(check.Status, BuildPrefix(prefix, check) + check.Output);
 
     private static ProbeResult Passing(bool hasChecks) =>
         new(HealthStatus.Passing, hasChecks ? "All checks passing." : "No checks found.");
 
-    private static string PrefixOf(string outer, HealthCheck check) =>
+    private static string BuildPrefix(string outer, HealthCheck check) =>
         outer.Length + check.Name.Length > PrefixLengthMax ? outer : $"{outer}Aliased check \"{check.Name}\" failing: ";
 }

@@ -112,7 +112,7 @@ internal sealed partial class CheckRunner
     public bool TryReport(string id, string status, string output)
     {
         var now = Now;
-        var cut = CheckOutput.Shorten(output, OutputMaxOf(_local.View.Check(id)?.Type));
+        var cut = CheckOutput.Shorten(output, GetOutputMax(_local.View.Check(id)?.Type));
         var isTaken = false;
         ChangeSchedule(() => isTaken = _schedule.TryRenew(id, cut, now));
         if (isTaken)
@@ -126,7 +126,7 @@ internal sealed partial class CheckRunner
     /// <summary>Writes a result to the local state, and logs it if it is the first or changes the status.</summary>
     public void Publish(string id, long? registration, string status, string output, TimeSpan now)
     {
-        var change = ChangeOf(id, registration, status, output, now);
+        var change = BuildChange(id, registration, status, output, now);
         CheckEntry? before = null;
         var after = _local.Change(view =>
         {
@@ -166,7 +166,7 @@ internal sealed partial class CheckRunner
         }
     }
 
-    private Func<LocalView, LocalView> ChangeOf(
+    private Func<LocalView, LocalView> BuildChange(
         string id,
         long? registration,
         string status,
@@ -185,7 +185,7 @@ internal sealed partial class CheckRunner
     private void Expire(DueCheck due)
     {
         LogExpired(_logger, due.Id);
-        var expire = ChangeOf(due.Id, due.Registration, HealthStatus.Critical, due.Expiry, Now);
+        var expire = BuildChange(due.Id, due.Registration, HealthStatus.Critical, due.Expiry, Now);
         // A report renews the TTL before it publishes its result. Therefore either the renewal is visible here, or the
         // report's result overwrites the expiry. This takes _gate inside the local state's lock. No code takes the two
         // locks in the opposite order.
@@ -275,7 +275,7 @@ internal sealed partial class CheckRunner
         try
         {
             result = await _probes[CheckKinds.Get(type)]
-                .ProbeAsync(new ProbeRequest(type, OutputMaxOf(type)), stopping);
+                .ProbeAsync(new ProbeRequest(type, GetOutputMax(type)), stopping);
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {
@@ -306,7 +306,7 @@ internal sealed partial class CheckRunner
         }
     }
 
-    private int OutputMaxOf(CheckType? type)
+    private int GetOutputMax(CheckType? type)
     {
         lock (_gate)
         {

@@ -29,7 +29,7 @@ internal static class ClusterFindings
     private const int NamesMax = 8;
 
     /// <summary>Returns the findings, with the critical ones first.</summary>
-    public static IReadOnlyList<Finding> Of(ClusterStatus status, bool isOwnTokenUnknown = false)
+    public static IReadOnlyList<Finding> Examine(ClusterStatus status, bool isOwnTokenUnknown = false)
     {
         var agents = status.Agents ?? [];
         List<Reported> reports = [.. from it in agents where it.Report is not null select new Reported(it, it.Report!)]; // Not null: filtered.
@@ -44,22 +44,22 @@ internal static class ClusterFindings
             );
         IEnumerable<Finding?> all =
         [
-            .. OfSplitBrain(reports),
-            isLockedOut ? OfLockedOut(agents) : OfQuorum(status, agents),
-            .. agents.Where(it => it.Server && !isLockedOut).Select(it => OfServer(it, hasLeader)),
-            isOwnTokenUnknown ? OfUnknownToken() : null,
-            hasLeader ? OfAgentTokens(reports) : null,
-            .. OfPorts(reports),
-            .. reports.Select(OfDisk),
-            .. reports.Where(static it => it.Agent.Leader).Select(static it => OfQuota(it.Report)),
-            .. reports.SelectMany(OfOverload),
-            .. reports.SelectMany(OfCertificates),
-            .. OfClocks(reports),
-            OfFailedClients(agents),
-            OfVersions(agents),
-            OfPausedBackups(reports) ?? OfFailedBackup(reports) ?? OfBackups(reports),
-            OfRecoveryKey(reports),
-            .. OfSettings(reports),
+            .. CheckSplitBrain(reports),
+            isLockedOut ? ReportLockedOut(agents) : CheckQuorum(status, agents),
+            .. agents.Where(it => it.Server && !isLockedOut).Select(it => CheckServer(it, hasLeader)),
+            isOwnTokenUnknown ? ReportUnknownToken() : null,
+            hasLeader ? CheckAgentTokens(reports) : null,
+            .. CheckPorts(reports),
+            .. reports.Select(CheckDisk),
+            .. reports.Where(static it => it.Agent.Leader).Select(static it => CheckQuota(it.Report)),
+            .. reports.SelectMany(CheckOverload),
+            .. reports.SelectMany(CheckCertificates),
+            .. CheckClocks(reports),
+            CheckFailedClients(agents),
+            CheckVersions(agents),
+            CheckPausedBackups(reports) ?? CheckFailedBackup(reports) ?? CheckBackups(reports),
+            CheckRecoveryKey(reports),
+            .. CheckSettings(reports),
         ];
         return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
     }
@@ -80,18 +80,18 @@ internal static class ClusterFindings
             .Select(static it => it.Node)
             .ToList();
         var others = surveyed.Where(it => it.Kind != FindingKinds.NodeDown || !failed.Contains(it.Node));
-        return status with { Findings = FindingKinds.Ranked(Of(status, isOwnTokenUnknown).Concat(others)) };
+        return status with { Findings = FindingKinds.Ranked(Examine(status, isOwnTokenUnknown).Concat(others)) };
     }
 
     /// <summary>A green status must not rest on evidence that could not be read.</summary>
-    public static Finding OfUnexaminedServices(string error) =>
+    public static Finding ReportUnexaminedServices(string error) =>
         Warning(
             FindingKinds.NotExamined,
             $"The services could not be examined: {error}",
             "Fix the other findings, and run the command again"
         );
 
-    public static Finding OfHiddenFindings(List<string> missing) =>
+    public static Finding ReportHiddenFindings(List<string> missing) =>
         new()
         {
             Severity = Finding.Note,
@@ -104,7 +104,7 @@ internal static class ClusterFindings
     /// <summary>
     /// These come first, because the remedies of the findings that accompany them would destroy one of the histories.
     /// </summary>
-    private static IEnumerable<Finding> OfSplitBrain(List<Reported> reports)
+    private static IEnumerable<Finding> CheckSplitBrain(List<Reported> reports)
     {
         const string Remedy =
             "Do not restart or remove any server yet. Follow \"The cluster has two histories\" in docs/howto/recover-a-cluster.md";
@@ -124,7 +124,7 @@ internal static class ClusterFindings
     }
 
     /// <summary>A server that rejects this agent's certificate is not down, and must not be removed.</summary>
-    private static Finding OfLockedOut(IReadOnlyList<AgentStatus> agents) =>
+    private static Finding ReportLockedOut(IReadOnlyList<AgentStatus> agents) =>
         Warning(
             FindingKinds.NotExamined,
             "This agent has an invalid certificate, and could not examine these servers: "
@@ -132,7 +132,7 @@ internal static class ClusterFindings
             "Repair the certificate first, or run `praetor status` on a server"
         );
 
-    private static Finding? OfQuorum(ClusterStatus status, IReadOnlyList<AgentStatus> agents)
+    private static Finding? CheckQuorum(ClusterStatus status, IReadOnlyList<AgentStatus> agents)
     {
         var responding = agents.Count(static it => it is { Voter: true, Failure: "", EntriesBehind: 0 });
         var quorum = status.Voters / 2 + 1;
@@ -185,7 +185,7 @@ internal static class ClusterFindings
         return null;
     }
 
-    private static Finding? OfServer(AgentStatus server, bool hasLeader)
+    private static Finding? CheckServer(AgentStatus server, bool hasLeader)
     {
         if (server.Failure.Length > 0)
         {
@@ -221,7 +221,7 @@ internal static class ClusterFindings
         return null;
     }
 
-    private static Finding OfUnknownToken() =>
+    private static Finding ReportUnknownToken() =>
         Critical(
             FindingKinds.AgentToken,
             "The servers do not recognize this agent's ACL token",
@@ -230,7 +230,7 @@ internal static class ClusterFindings
         );
 
     /// <summary>Without a leader, a server may not know a token that exists.</summary>
-    private static Finding? OfAgentTokens(List<Reported> reports)
+    private static Finding? CheckAgentTokens(List<Reported> reports)
     {
         var servers =
             from it in reports
@@ -248,7 +248,7 @@ internal static class ClusterFindings
             : null;
     }
 
-    private static IEnumerable<Finding> OfPorts(List<Reported> reports) =>
+    private static IEnumerable<Finding> CheckPorts(List<Reported> reports) =>
         from it in reports
         from port in it.Report.ClosedPorts ?? []
         group it.Agent by port into closed
@@ -259,7 +259,7 @@ internal static class ClusterFindings
                 + "UDP must pass in both directions, and the nodes need the same gossip key"
         );
 
-    private static Finding? OfDisk(Reported it)
+    private static Finding? CheckDisk(Reported it)
     {
         const string Remedy = "Free some space, or enlarge the disk. The agent cannot save data when the disk is full";
         var (free, total) = (it.Report.DiskBytesFree, it.Report.DiskBytes);
@@ -282,7 +282,7 @@ internal static class ClusterFindings
         return null;
     }
 
-    private static Finding? OfQuota(AgentReport leader)
+    private static Finding? CheckQuota(AgentReport leader)
     {
         if (leader.StateQuotaBytes == 0)
         {
@@ -304,7 +304,7 @@ internal static class ClusterFindings
         };
     }
 
-    private static IEnumerable<Finding> OfOverload(Reported it)
+    private static IEnumerable<Finding> CheckOverload(Reported it)
     {
         if (it.Report.Overload is not { } overload)
         {
@@ -344,7 +344,7 @@ internal static class ClusterFindings
         }
     }
 
-    private static IEnumerable<Finding> OfCertificates(Reported it) =>
+    private static IEnumerable<Finding> CheckCertificates(Reported it) =>
         from end in it.Report.Certificates ?? []
         where end.Status != HealthStatus.Passing
         let name = $"The certificate {end.Subject} on {it.Agent.Node}"
@@ -364,7 +364,7 @@ internal static class ClusterFindings
             );
 
     /// <summary>Compares each clock with the median, because this agent's own clock may be wrong.</summary>
-    private static IEnumerable<Finding> OfClocks(List<Reported> reports)
+    private static IEnumerable<Finding> CheckClocks(List<Reported> reports)
     {
         var median = reports
             .Select(static it => it.Agent.ClockOffset.ToTimeSpan())
@@ -381,7 +381,7 @@ internal static class ClusterFindings
             );
     }
 
-    private static Finding? OfFailedClients(IReadOnlyList<AgentStatus> agents) =>
+    private static Finding? CheckFailedClients(IReadOnlyList<AgentStatus> agents) =>
         FormatNames(agents.Where(static it => !it.Server && it.Failure.Length > 0)) is { Length: > 0 } names
             ? Warning(
                 FindingKinds.AgentDown,
@@ -390,7 +390,7 @@ internal static class ClusterFindings
             )
             : null;
 
-    private static Finding? OfVersions(IReadOnlyList<AgentStatus> agents)
+    private static Finding? CheckVersions(IReadOnlyList<AgentStatus> agents)
     {
         var versions = agents.Where(static it => it.Failure.Length == 0).ToLookup(static it => it.Version);
         var list = string.Join("; ", versions.Select(static it => $"{it.Key} on {FormatNames(it)}"));
@@ -403,7 +403,7 @@ internal static class ClusterFindings
             : null;
     }
 
-    private static Finding? OfFailedBackup(List<Reported> reports) =>
+    private static Finding? CheckFailedBackup(List<Reported> reports) =>
         reports.Find(static it => it.Report.BackupFailure.Length > 0) is { } leader
             ? Warning(
                 FindingKinds.Backup,
@@ -412,7 +412,7 @@ internal static class ClusterFindings
             )
             : null;
 
-    private static Finding? OfPausedBackups(List<Reported> reports) =>
+    private static Finding? CheckPausedBackups(List<Reported> reports) =>
         reports.Any(static it => it.Report.BackupsPaused)
             ? Warning(
                 FindingKinds.BackupsPaused,
@@ -421,7 +421,7 @@ internal static class ClusterFindings
             )
             : null;
 
-    private static Finding? OfRecoveryKey(List<Reported> reports) =>
+    private static Finding? CheckRecoveryKey(List<Reported> reports) =>
         reports.Any(static it => it.Report.RecoveryKeyUnusable)
             ? Warning(
                 FindingKinds.RecoveryKey,
@@ -430,7 +430,7 @@ internal static class ClusterFindings
             )
             : null;
 
-    private static Finding? OfBackups(List<Reported> reports)
+    private static Finding? CheckBackups(List<Reported> reports)
     {
         const string Remedy =
             "Look for the cause in the log of the leader or of the snapshot agent. See docs/howto/take-backups.md";
@@ -453,7 +453,7 @@ internal static class ClusterFindings
             : null;
     }
 
-    private static IEnumerable<Finding> OfSettings(List<Reported> reports) =>
+    private static IEnumerable<Finding> CheckSettings(List<Reported> reports) =>
         from it in reports
         from setting in it.Report.MissingSettings ?? []
         where setting != OwnReport.AgentTokenSetting

@@ -48,11 +48,11 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         );
         // A server without peers is still joining, and its report can show why. Other clusters have their own finding.
         responses = Array.FindAll(responses, it => agent.Pools.IsInOwnCluster(it.Server) || it.Peers.Count == 0);
-        var servers = await ServersOfAsync(responses, token, cancellationToken);
+        var servers = await ListServersAsync(responses, token, cancellationToken);
         var clients = pool
             .View.Members.Where(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server)
             .Where(it => it.Name == pool.Name || (it.Status == MemberStatus.Failed && permissions.CanReadNode(it.Name)))
-            .Select(it => StatusOf(it) with { Failure = it.Name == pool.Name ? "" : "failed in gossip" });
+            .Select(it => ToStatus(it) with { Failure = it.Name == pool.Name ? "" : "failed in gossip" });
         var status = new ClusterStatus
         {
             Datacenter = agent.Config.Node.Datacenter,
@@ -96,7 +96,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                 out var status,
                 out _
             )
-            ? ClusterVersionFindings.Of(
+            ? ClusterVersionFindings.Examine(
                 status,
                 agent.Pools.Lan.View.Members.Where(it => permissions.CanReadNode(it.Name))
             )
@@ -129,11 +129,11 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         );
         if (!result.TryGet(out var findings, out var error))
         {
-            return [ClusterFindings.OfUnexaminedServices(error.Text)];
+            return [ClusterFindings.ReportUnexaminedServices(error.Text)];
         }
 
         return permissions.MissingForFindings() is [_, ..] missing
-            ? [.. findings, ClusterFindings.OfHiddenFindings(missing)]
+            ? [.. findings, ClusterFindings.ReportHiddenFindings(missing)]
             : findings;
     }
 
@@ -166,7 +166,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     /// Lists the servers with their Raft roles. The roles come from the leader, or else from the server that knows the
     /// most peers.
     /// </summary>
-    private async ValueTask<List<AgentStatus>> ServersOfAsync(
+    private async ValueTask<List<AgentStatus>> ListServersAsync(
         ServerResponse[] responses,
         string token,
         CancellationToken cancellationToken
@@ -241,7 +241,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         CancellationToken cancellationToken
     )
     {
-        var status = StatusOf(member) with { Server = true, Address = server.Address.Address };
+        var status = ToStatus(member) with { Server = true, Address = server.Address.Address };
         var query = new DCSpecificRequest();
         if (
             !(await CallAsync(server, StatusMethods.Leader, query, cancellationToken)).TryGet(
@@ -274,7 +274,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                     status with
                     {
                         Report = report,
-                        ClockOffset = OffsetOf(report, sent, time.GetUtcNow() - sent),
+                        ClockOffset = ComputeClockOffset(report, sent, time.GetUtcNow() - sent),
                     },
                 rejection => status with { ReportError = rejection.Text }
             );
@@ -310,14 +310,14 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     /// With synchronized clocks, the report's timestamps lie between the start and the end of the call. Only the time
     /// outside that range counts, so network latency is never mistaken for a clock offset.
     /// </summary>
-    internal static GoDuration OffsetOf(AgentReport report, DateTimeOffset sent, TimeSpan roundTrip)
+    internal static GoDuration ComputeClockOffset(AgentReport report, DateTimeOffset sent, TimeSpan roundTrip)
     {
         var behind = (report.Began.ToDateTimeOffset() - sent).TotalSeconds;
         var ahead = (report.Ended.ToDateTimeOffset() - sent - roundTrip).TotalSeconds;
         return GoDuration.FromSeconds(int.CreateSaturating(Math.Round(behind < 0 ? behind : Math.Max(ahead, 0))));
     }
 
-    private static AgentStatus StatusOf(SerfMember member) =>
+    private static AgentStatus ToStatus(SerfMember member) =>
         new()
         {
             Node = member.Name,

@@ -12,7 +12,7 @@ internal static class ClusterVersionFindings
 {
     /// <param name="status">The leader's reply.</param>
     /// <param name="members">The members of the LAN pool that the client may see.</param>
-    public static IEnumerable<Finding> Of(ClusterVersionStatus status, IEnumerable<SerfMember> members)
+    public static IEnumerable<Finding> Examine(ClusterVersionStatus status, IEnumerable<SerfMember> members)
     {
         foreach (var conflict in status.Conflicts ?? [])
         {
@@ -30,7 +30,7 @@ internal static class ClusterVersionFindings
         [
             .. from member in members
             where member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == MemberRoles.Client
-            where MemberVersion.ClusterVersionOf(member.Tags) < status.Version
+            where MemberVersion.ReadClusterVersion(member.Tags) < status.Version
             select member.Name,
         ];
         if (older.Count > 0)

@@ -25,7 +25,7 @@ internal static class CutOffAgents
         await agent.Pools.Lan.ChangeTagAsync(Tag, _ => isCutOff ? "1" : null, cancellationToken);
     }
 
-    public static IEnumerable<AgentProblem> ProblemsOf(LocalAgent agent) =>
+    public static IEnumerable<AgentProblem> ListProblems(LocalAgent agent) =>
         from member in agent.Pools.Lan.View.Members
         where member.Status == MemberStatus.Alive && member.Tags.ContainsKey(Tag)
         select new AgentProblem { Kind = AgentProblem.CutOff, Node = member.Name };

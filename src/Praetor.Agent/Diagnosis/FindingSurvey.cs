@@ -43,13 +43,13 @@ public static class FindingSurvey
         if (isLocal)
         {
             // The leader's copy is a few seconds old, and is missing if the agent's own token is rejected.
-            var own = await OwnProblems.OfAsync(agent, cancellationToken);
+            var own = await OwnProblems.CollectAsync(agent, cancellationToken);
             problems = problems
                 .Where(it => it.Node != agent.Config.Node.Name)
-                .Concat(own.Concat(CutOffAgents.ProblemsOf(agent)).Where(permissions.CanReadProblem));
+                .Concat(own.Concat(CutOffAgents.ListProblems(agent)).Where(permissions.CanReadProblem));
         }
 
-        return FindingKinds.Ranked([.. reply.Findings ?? [], .. ProblemFindings.Of(problems)]);
+        return FindingKinds.Ranked([.. reply.Findings ?? [], .. ProblemFindings.FromProblems(problems)]);
     }
 
     /// <summary>A Consul server has only the health checks.</summary>
@@ -64,7 +64,7 @@ public static class FindingSurvey
         )
             ? new FindingsReply
             {
-                Findings = [.. CatalogFindings.Of(ReadableCatalog.Of(reply.Dump ?? []), static _ => false)],
+                Findings = [.. CatalogFindings.Examine(ReadableCatalog.FromNodeDumps(reply.Dump ?? []), static _ => false)],
             }
             : error;
 }

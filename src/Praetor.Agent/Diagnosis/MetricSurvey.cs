@@ -40,7 +40,7 @@ public static class MetricSurvey
             return text;
         }
 
-        List<Finding> findings = [.. status.Findings ?? [], ClusterFindings.OfUnexaminedServices(error.Text)];
+        List<Finding> findings = [.. status.Findings ?? [], ClusterFindings.ReportUnexaminedServices(error.Text)];
         return StatusMetrics.Format(status with { Findings = findings }, CatalogSummary.Empty, CallTotalsReply.Empty);
     }
 

@@ -12,11 +12,11 @@ internal static class OwnProblems
     // Without a leader the call would wait for seven seconds.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(3);
 
-    public static async Task<List<AgentProblem>> OfAsync(LocalAgent agent, CancellationToken cancellationToken)
+    public static async Task<List<AgentProblem>> CollectAsync(LocalAgent agent, CancellationToken cancellationToken)
     {
         AgentProblem?[] general =
         [
-            await OfDnsAsync(agent, cancellationToken),
+            await CheckDnsAsync(agent, cancellationToken),
             agent.SyncRejection is { } rejection ? Rejected("", rejection) : null,
         ];
         return
@@ -52,17 +52,17 @@ internal static class OwnProblems
         var services =
             from entry in view.LiveServices
             where entry.Rejection.Length > 0
-            select Rejected(NameOf(entry), entry.Rejection);
+            select Rejected(GetServiceName(entry), entry.Rejection);
         var checks =
             from entry in view.LiveChecks
             where entry.Rejection.Length > 0
-            let name = view.Service(entry.Check.ServiceID) is { } owner ? NameOf(owner) : entry.Check.ServiceName
+            let name = view.Service(entry.Check.ServiceID) is { } owner ? GetServiceName(owner) : entry.Check.ServiceName
             select Rejected(name, $"check {entry.Check.CheckID}: {entry.Rejection}");
         return services.Concat(checks).DistinctBy(static it => it.Service, StringComparer.Ordinal);
     }
 
     /// <summary>A sidecar counts as a part of its service.</summary>
-    private static string NameOf(ServiceEntry entry) =>
+    private static string GetServiceName(ServiceEntry entry) =>
         entry.Service.Proxy.DestinationServiceName is { Length: > 0 } name ? name : entry.Service.Service;
 
     private static AgentProblem Rejected(string service, string reason) =>
@@ -74,7 +74,7 @@ internal static class OwnProblems
         };
 
     /// <summary>Null also if no server responds, which other findings report.</summary>
-    private static async ValueTask<AgentProblem?> OfDnsAsync(LocalAgent agent, CancellationToken cancellationToken)
+    private static async ValueTask<AgentProblem?> CheckDnsAsync(LocalAgent agent, CancellationToken cancellationToken)
     {
         var (acl, token) = (agent.TokenResolver.Settings, agent.TokenStore.DnsToken);
         if (!acl.Enabled || agent.Config.Addresses.Dns.Count == 0 || (token.Length == 0 && acl.AllowsByDefault))

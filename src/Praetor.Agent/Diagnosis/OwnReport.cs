@@ -55,7 +55,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
                 .Concat(pool.View.Find(requester) is { } member ? [member] : [])
                 .DistinctBy(static it => it.Name)
                 .Where(it => it.Name != pool.Name && (it.Status == MemberStatus.Alive || it.Name == requester))
-                .SelectMany(it => TrialsOf(it, cancellationToken));
+                .SelectMany(it => StartTrials(it, cancellationToken));
             var closed = Task.WhenAll(trials);
             var copied = Task.WhenAll(Servers().Select(it => FindCopyAsync(it.Server, cancellationToken)));
             var lacksToken = Agent() is { Config.Node.Server: true } agent
@@ -135,7 +135,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
             : null;
     }
 
-    private IEnumerable<Task<ClosedPort?>> TrialsOf(SerfMember member, CancellationToken cancellationToken)
+    private IEnumerable<Task<ClosedPort?>> StartTrials(SerfMember member, CancellationToken cancellationToken)
     {
         var gossip = new IPEndPoint(member.Address, member.Port);
         yield return UnlessAsync(

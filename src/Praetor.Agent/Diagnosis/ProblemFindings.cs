@@ -10,27 +10,27 @@ internal static class ProblemFindings
         "If the node was set up with `init` or `join`, run `praetor settings dns on`. Otherwise, create an ACL token "
         + "with service:read and node:read, and run on each affected node: praetor acl set-agent-token dns TOKEN";
 
-    public static IEnumerable<Finding> Of(IEnumerable<AgentProblem> problems) =>
+    public static IEnumerable<Finding> FromProblems(IEnumerable<AgentProblem> problems) =>
         problems
             .GroupBy(static it => (it.Kind, it.Service))
             .Select(static same =>
                 same.Key.Kind switch
                 {
-                    AgentProblem.Rejected => OfRejected([.. same]),
-                    AgentProblem.CutOff => OfCutOff([.. same]),
-                    _ => OfDns([.. same]),
+                    AgentProblem.Rejected => ReportRejected([.. same]),
+                    AgentProblem.CutOff => ReportCutOff([.. same]),
+                    _ => ReportDns([.. same]),
                 }
             );
 
     /// <summary>A cluster that never had a DNS token may not use DNS, so that is only a warning.</summary>
-    public static Finding OfDns(List<AgentProblem> same)
+    public static Finding ReportDns(List<AgentProblem> same)
     {
         var isMissing = same[0].Kind == AgentProblem.DnsTokenMissing;
         return new Finding
         {
             Severity = isMissing ? HealthStatus.Warning : HealthStatus.Critical,
             Kind = FindingKinds.Dns,
-            Problem = $"DNS cannot resolve services on {NodesOf(same)}",
+            Problem = $"DNS cannot resolve services on {FormatNodes(same)}",
             Detail = same[0].Kind switch
             {
                 AgentProblem.DnsTokenMissing => $"DNS has no ACL token, and the anonymous token lacks {same[0].Reason}",
@@ -42,14 +42,14 @@ internal static class ProblemFindings
         };
     }
 
-    private static Finding OfRejected(List<AgentProblem> same)
+    private static Finding ReportRejected(List<AgentProblem> same)
     {
         var subject = same[0].Service.Length > 0 ? $"The service {same[0].Service}" : "The local state";
         return new Finding
         {
             Severity = HealthStatus.Critical,
             Kind = FindingKinds.Unsynced,
-            Problem = $"{subject} on {NodesOf(same)} cannot be synced to the catalog",
+            Problem = $"{subject} on {FormatNodes(same)} cannot be synced to the catalog",
             Detail = same[0].Reason,
             Remedy =
                 "Correct the registration or its ACL token. Then run `praetor reload` on the node, or register the "
@@ -59,17 +59,17 @@ internal static class ProblemFindings
         };
     }
 
-    private static Finding OfCutOff(List<AgentProblem> same) =>
+    private static Finding ReportCutOff(List<AgentProblem> same) =>
         new()
         {
             Severity = HealthStatus.Critical,
             Kind = FindingKinds.Unsynced,
-            Problem = $"The agent on {NodesOf(same)} cannot reach the servers",
+            Problem = $"The agent on {FormatNodes(same)} cannot reach the servers",
             Detail = "The catalog may have an outdated status for the services of that agent",
             Remedy = "Run `praetor status` on the node. A firewall may block the servers' RPC port",
             Node = same[0].Node,
         };
 
-    private static string NodesOf(List<AgentProblem> same) =>
+    private static string FormatNodes(List<AgentProblem> same) =>
         ClusterFindings.FormatList([.. same.Select(static it => it.Node).Order(StringComparer.Ordinal)]);
 }

@@ -16,11 +16,11 @@ public sealed partial class ProblemReporter(LocalAgent agent, ILogger<ProblemRep
         {
             await Task.Delay(ProblemReport.IntervalFor(agent.Pools.Lan.View.Members.Length), agent.Time, stopping);
             await CutOffAgents.AnnounceAsync(agent, stopping);
-            var problems = await OwnProblems.OfAsync(agent, stopping);
+            var problems = await OwnProblems.CollectAsync(agent, stopping);
             var dns = problems.Find(static it => it.Kind != AgentProblem.Rejected);
             if (dns is not null && dns.Kind != loggedKind)
             {
-                var finding = ProblemFindings.OfDns([dns]);
+                var finding = ProblemFindings.ReportDns([dns]);
                 LogDnsCannotResolve(logger, finding.Detail, finding.Remedy);
             }
 

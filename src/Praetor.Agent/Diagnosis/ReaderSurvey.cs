@@ -34,7 +34,7 @@ public sealed class ReaderSurvey(
         var servers = own.Servers().Where(it => it.Member.Name != pool.Name && it.Member.Status == MemberStatus.Alive);
         (string Node, ReaderList List)[] responses =
         [
-            (pool.Name, reads.Of(request)),
+            (pool.Name, reads.FindReaders(request)),
             .. await Task.WhenAll(servers.Select(it => FetchReadersAsync(it.Server, request, cancellationToken))),
         ];
         var members = pool.View.Members.ToLookup(static it => it.Address.ToString(), StringComparer.Ordinal);

@@ -121,7 +121,7 @@ internal sealed class StatusMetrics
             from total in totals
             from bound in CallCount.BucketSeconds.Index()
             let count = (total.Buckets ?? []).Take(bound.Index + 1).Sum()
-            select Series(count, [.. Describe(total), ("le", PrometheusText.TextOf(bound.Item))])
+            select Series(count, [.. Describe(total), ("le", PrometheusText.FormatValue(bound.Item))])
         );
         AddSamples($"{Name}_sum", totals.Select(it => Series(it.Seconds, Describe(it))));
         AddSamples($"{Name}_count", totals.Select(it => Series((it.Buckets ?? []).Sum(), Describe(it))));

@@ -128,7 +128,7 @@ public sealed partial class AgentEvents(
             if (
                 knownIndex == 0
                 || left <= TimeSpan.Zero
-                || EventIndex.Of(wanted) != knownIndex
+                || EventIndex.Compute(wanted) != knownIndex
                 || !await _recent.WaitForChangeAsync(newest, left, seams.Time, cancellationToken)
             )
             {

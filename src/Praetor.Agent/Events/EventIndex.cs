@@ -12,9 +12,9 @@ public static class EventIndex
     /// <summary>
     /// The index of a list; 1 for an empty one, since a client that sends 0 does not wait and would poll without pause.
     /// </summary>
-    public static ulong Of(IReadOnlyList<UserEvent> events) => events is [.., var last] ? Of(last.ID) : 1;
+    public static ulong Compute(IReadOnlyList<UserEvent> events) => events is [.., var last] ? Compute(last.ID) : 1;
 
-    private static ulong Of(string id)
+    private static ulong Compute(string id)
     {
         // Other agents may send any text as an ID. An ID that is not a UUID gets the index of an empty list.
         if (!Guid.TryParseExact(id, "D", out var uuid))

@@ -86,7 +86,7 @@ internal sealed record KnownRoots(ulong Index, string TrustDomain, string Signin
     public string RootIds { get; init; } = "";
 
     /// <summary>Updates the known roots from a reply, which must contain an active root.</summary>
-    public static KnownRoots Of(IndexedCARoots reply, KnownRoots? before, DateTimeOffset now)
+    public static KnownRoots FromReply(IndexedCARoots reply, KnownRoots? before, DateTimeOffset now)
     {
         var roots = reply.Roots ?? [];
         var active = roots.First(static root => root.Active);

@@ -82,7 +82,7 @@ public sealed partial class LeafCache
         }
 
         if (
-            (permissions.Require(ResourceOf(query.Kind), AclAccess.Write, query.Service) ?? Validate(query.Service)) is
+            (permissions.Require(ChooseResource(query.Kind), AclAccess.Write, query.Service) ?? Validate(query.Service)) is
             { } fault
         )
         {
@@ -124,7 +124,7 @@ public sealed partial class LeafCache
         }
     }
 
-    private static AclResource ResourceOf(LeafKind kind) =>
+    private static AclResource ChooseResource(LeafKind kind) =>
         kind switch
         {
             LeafKind.Server => AclResource.Acl,
@@ -284,7 +284,7 @@ public sealed partial class LeafCache
         lock (_gate)
         {
             var before = _roots;
-            var roots = KnownRoots.Of(reply, before, _time.GetUtcNow());
+            var roots = KnownRoots.FromReply(reply, before, _time.GetUtcNow());
             _roots = roots;
             if (before is null)
             {

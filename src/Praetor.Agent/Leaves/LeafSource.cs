@@ -106,7 +106,7 @@ internal sealed class LeafSource(
                 out var signed,
                 out var error
             )
-                ? LeafOf(signed with { PrivateKeyPEM = key }, roots)
+                ? CreateLeaf(signed with { PrivateKeyPEM = key }, roots)
                 : error;
         }
         catch (CryptographicException unusable)
@@ -140,12 +140,12 @@ internal sealed class LeafSource(
             && held.AuthorityKeyId == fresh.AuthorityKeyId
             && !fresh.HasArrivedValid
             && start <= fresh.Certificate.ValidAfter.ToDateTimeOffset()
-            ? LeafOf(held.Certificate, fresh.Roots)
+            ? CreateLeaf(held.Certificate, fresh.Roots)
             : fresh;
     }
 
     /// <summary>Chooses the random renewal times for a certificate.</summary>
-    public Leaf LeafOf(IssuedCert certificate, KnownRoots roots)
+    public Leaf CreateLeaf(IssuedCert certificate, KnownRoots roots)
     {
         var (start, now) = (certificate.ValidAfter.ToDateTimeOffset(), time.GetUtcNow());
         // Between 60% and 90% of the certificate's lifetime.

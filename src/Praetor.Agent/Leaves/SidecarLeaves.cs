@@ -51,7 +51,7 @@ internal sealed partial class SidecarLeaves(
                 if (local.View is var view && view.ProxyVersion != seen)
                 {
                     seen = view.ProxyVersion;
-                    var sidecars = SidecarsOf(view);
+                    var sidecars = ListSidecars(view);
                     watches.Follow(sidecars, stopping);
                     roots.Follow(sidecars.Select(static it => it.Token).ToHashSet(StringComparer.Ordinal), stopping);
                 }
@@ -65,7 +65,7 @@ internal sealed partial class SidecarLeaves(
         }
     }
 
-    private HashSet<(string Service, string Token)> SidecarsOf(LocalView view) =>
+    private HashSet<(string Service, string Token)> ListSidecars(LocalView view) =>
         [
             .. view
                 .ProxyIds.Select(id => view.Services[id])

@@ -60,7 +60,7 @@ internal sealed class QueryWatches<TKey, TResponse>(
     public TResponse? Find(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Response;
 
     /// <summary>The error of the last query for a key; null if there was none.</summary>
-    public RpcError? ErrorOf(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Error;
+    public RpcError? FindError(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Error;
 
     /// <summary>The last error for a key if its last two queries have failed; otherwise null.</summary>
     public RpcError? FindRepeatedError(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.RepeatedError;

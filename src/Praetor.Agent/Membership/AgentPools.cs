@@ -81,7 +81,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     }
 
     /// <summary>This agent's network coordinate in its datacenter; null if coordinates are disabled.</summary>
-    public NetworkCoordinate? Coordinate => Lan.View.Place is { } place ? CoordinateConversion.Of(place) : null;
+    public NetworkCoordinate? Coordinate => Lan.View.Place is { } place ? CoordinateConversion.ToRecord(place) : null;
 
     /// <summary>
     /// Whether a server belongs to this agent's Raft cluster, and the leader admits it. The agent sets the function

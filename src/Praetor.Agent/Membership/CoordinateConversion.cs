@@ -6,7 +6,7 @@ namespace Praetor.Agent.Membership;
 /// <summary>Converts network coordinates of gossip to the form of the API and of RPC.</summary>
 public static class CoordinateConversion
 {
-    public static NetworkCoordinate Of(Coordinate place) =>
+    public static NetworkCoordinate ToRecord(Coordinate place) =>
         new()
         {
             Vec = place.Vector,

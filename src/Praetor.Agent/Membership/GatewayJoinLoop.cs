@@ -62,7 +62,7 @@ public sealed partial class GatewayJoinLoop(
     /// <summary>
     /// Parses <c>host</c> or <c>host:port</c>, including IPv6 addresses. Returns null for invalid text.
     /// </summary>
-    internal static DnsEndPoint? AddressOf(string text)
+    internal static DnsEndPoint? ParseAddress(string text)
     {
         if (IPText.TryParseEndPoint(text, out var literal))
         {
@@ -89,7 +89,7 @@ public sealed partial class GatewayJoinLoop(
             logger,
             stopping
         );
-        foreach (var text in found.Where(static it => AddressOf(it) is null))
+        foreach (var text in found.Where(static it => ParseAddress(it) is null))
         {
             LogNoAddress(logger, text);
         }
@@ -97,7 +97,7 @@ public sealed partial class GatewayJoinLoop(
         // Keep the previous addresses while a provider is failing.
         if (found.Length > 0)
         {
-            seams.UsePrimaryGateways([.. found.Select(AddressOf).OfType<DnsEndPoint>()]);
+            seams.UsePrimaryGateways([.. found.Select(ParseAddress).OfType<DnsEndPoint>()]);
         }
     }
 

@@ -44,7 +44,7 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
     }
 
     /// <summary>The node ID of a member, in lower case; null if it has no stable ID.</summary>
-    public static string? IdOf(SerfMember member) =>
+    public static string? FindNodeId(SerfMember member) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id && HasLastingId(member)
             ? NameCase.Lower(id)
             : null;

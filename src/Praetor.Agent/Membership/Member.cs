@@ -36,7 +36,7 @@ public sealed record Member : IFilterRecord<Member>
             new FilterField<Member, ulong>("Port", FilterTypes.UpTo(ushort.MaxValue), static it => (ulong)it.Port),
             new FilterField<Member, IReadOnlyDictionary<string, string>?>(
                 "Tags",
-                FilterTypes.MapOf(FilterTypes.Text),
+                FilterTypes.CreateMap(FilterTypes.Text),
                 static it => it.Tags
             ),
             new FilterField<Member, long>("Status", FilterTypes.Number, static it => it.Status),

@@ -15,7 +15,7 @@ public static class MemberTags
     {
         var tags = config.Node.Server
             ? BetweenDatacenters(config, nodeId)
-            : OfEveryAgent(config, nodeId, MemberRoles.Client);
+            : BuildCommonTags(config, nodeId, MemberRoles.Client);
         if (config.Node.Server && config.Ports.SerfWan > 0)
         {
             tags["wan_join_port"] = Number(config.Ports.SerfWan);
@@ -33,7 +33,7 @@ public static class MemberTags
     /// <summary>The tags of a server in the WAN pool.</summary>
     public static SortedList<string, string> BetweenDatacenters(AgentConfig config, string nodeId)
     {
-        var tags = OfEveryAgent(config, nodeId, MemberRoles.Server);
+        var tags = BuildCommonTags(config, nodeId, MemberRoles.Server);
         tags["raft_vsn"] = "3";
         tags["port"] = Number(config.Ports.Server);
         tags["acls"] = config.Acl.Enabled ? "1" : "0";
@@ -72,7 +72,7 @@ public static class MemberTags
         return tags;
     }
 
-    private static SortedList<string, string> OfEveryAgent(AgentConfig config, string nodeId, string role) =>
+    private static SortedList<string, string> BuildCommonTags(AgentConfig config, string nodeId, string role) =>
         new(StringComparer.Ordinal)
         {
             ["role"] = role,

@@ -36,11 +36,11 @@ internal static class PoolSettings
                     RetransmitMultiplier = gossip.LanRetransmitMultiplier,
                 },
                 ReconnectTimeout = OrDefault(config.Join.ReconnectTimeout),
-                ReconnectTimeoutOf = ReconnectTimeoutOf,
+                FindReconnectTimeout = ReadReconnectTimeout,
                 // Client agents compute their own coordinates from those of the servers.
                 HasCoordinates = config.Node.Server || !config.Node.DisableCoordinates,
                 Admits = admission.Admits,
-                IdOf = LanAdmission.IdOf,
+                FindId = LanAdmission.FindNodeId,
                 ValidateMerge = admission.Validate,
             },
             Layers = Layers(config, keys),
@@ -97,7 +97,7 @@ internal static class PoolSettings
     /// <summary>
     /// Members may advertise how long they are remembered after a failure (<c>advertise_reconnect_timeout</c>).
     /// </summary>
-    private static TimeSpan? ReconnectTimeoutOf(SerfMember member) =>
+    private static TimeSpan? ReadReconnectTimeout(SerfMember member) =>
         member.Tags.TryGetValue("rc_tm", out var text)
         && GoDuration.TryParse(text, out var timeout, out _)
         && timeout.Nanoseconds > 0

@@ -98,8 +98,8 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         new FileBatch(disk, FileLengthMax, logger).CommitAsync(
             checks
                 .Where(static it => it.Source == EntrySource.Api)
-                .Select(FileOf)
-                .Concat(services.Where(static it => it.Source == EntrySource.Api).Select(FileOf))
+                .Select(BuildFile)
+                .Concat(services.Where(static it => it.Source == EntrySource.Api).Select(BuildFile))
         );
 
     /// <summary>Persists the last report of a check; a crash may lose it.</summary>
@@ -158,7 +158,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         }
     }
 
-    private static (string Path, byte[] Content) FileOf(ServiceEntry entry)
+    private static (string Path, byte[] Content) BuildFile(ServiceEntry entry)
     {
         var service = new PersistedService
         {
@@ -170,7 +170,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         return (GetPath(ServiceDirectory, entry.Service.ID), GoJson.Encode(service, GoJson.Compact));
     }
 
-    private static (string Path, byte[] Content) FileOf(CheckEntry entry)
+    private static (string Path, byte[] Content) BuildFile(CheckEntry entry)
     {
         var check = new PersistedCheck
         {

@@ -19,7 +19,7 @@ public sealed record ExposedCheck(string ProxyId, string Host, ExposePath Path)
     /// <summary>The check with the sidecar's listener as its target.</summary>
     internal CheckType Redirect(CheckType type)
     {
-        if (ExposedChecks.TargetOf(type) is not { } uri)
+        if (ExposedChecks.FindTarget(type) is not { } uri)
         {
             return type;
         }
@@ -61,7 +61,7 @@ internal static class ExposedChecks
                 view.Exposed.Values.Select(static it => it.ProxyId)
                     .Where(id => view.Service(id) is { AwaitsCentralConfig: true })
             )
-            .SelectMany(id => ChecksOf(view, view.Services[id].Service))
+            .SelectMany(id => ListChecks(view, view.Services[id].Service))
             .DistinctBy(static it => it.Id)
             .OrderBy(static it => it.Check.Path.Protocol, StringComparer.Ordinal)
             .ToList();
@@ -96,7 +96,7 @@ internal static class ExposedChecks
     /// The target of a plaintext HTTP or gRPC check; null for other checks. Envoy cannot inspect TLS that the
     /// application terminates.
     /// </summary>
-    public static Uri? TargetOf(CheckType type) =>
+    public static Uri? FindTarget(CheckType type) =>
         CheckKinds.Get(type) switch
         {
             CheckKind.Http when Uri.TryCreate(type.Http, UriKind.Absolute, out var uri) && uri.Scheme == "http" => uri,
@@ -114,10 +114,10 @@ internal static class ExposedChecks
     /// Returns checks only if the instance belongs to the sidecar's destination service. The sidecar's token may not
     /// write other services, so it must not control their health.
     /// </summary>
-    private static IEnumerable<(string Id, ExposedCheck Check)> ChecksOf(LocalView view, NodeService sidecar) =>
+    private static IEnumerable<(string Id, ExposedCheck Check)> ListChecks(LocalView view, NodeService sidecar) =>
         from entry in view.GetChecks(sidecar.Proxy.DestinationServiceID)
         where view.Service(entry.Check.ServiceID)?.Service.Service == sidecar.Proxy.DestinationServiceName
-        let target = entry.Type is { } type ? TargetOf(type) : null
+        let target = entry.Type is { } type ? FindTarget(type) : null
         where target is not null
         let path = new ExposePath
         {

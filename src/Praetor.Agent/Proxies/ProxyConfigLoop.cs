@@ -71,7 +71,7 @@ internal sealed partial class ProxyConfigLoop(
                 seen = current;
                 var queries = view.ProxyIds.ToDictionary(
                     id => id,
-                    id => QueryOf(view.Services[id]),
+                    id => BuildQuery(view.Services[id]),
                     StringComparer.Ordinal
                 );
                 responses.Follow(queries.Values.ToHashSet(), stopping);
@@ -84,7 +84,7 @@ internal sealed partial class ProxyConfigLoop(
                         Saved?.Save(id, response);
                     }
 
-                    if ((response ?? WithoutResponse(responses.ErrorOf(query))) is { } central)
+                    if ((response ?? WithoutResponse(responses.FindError(query))) is { } central)
                     {
                         local.Change(now => Merge(now, id, query, central));
                     }
@@ -123,7 +123,7 @@ internal sealed partial class ProxyConfigLoop(
             ? null
             : ServiceConfigResponse.Empty;
 
-    private ProxyQuery QueryOf(ServiceEntry entry) =>
+    private ProxyQuery BuildQuery(ServiceEntry entry) =>
         new(
             ServiceConfigRequest.For(entry.Service.Service, entry.RegisteredProxy!) with // It is one of those with a proxy.
             {
@@ -137,7 +137,7 @@ internal sealed partial class ProxyConfigLoop(
     /// <summary>Merges a response into a proxy, unless a new registration has changed the proxy's query.</summary>
     private LocalView Merge(LocalView view, string id, ProxyQuery query, ServiceConfigResponse central)
     {
-        if (view.Service(id) is not { RegisteredProxy: { } registered } entry || !QueryOf(entry).Equals(query))
+        if (view.Service(id) is not { RegisteredProxy: { } registered } entry || !BuildQuery(entry).Equals(query))
         {
             return view;
         }

@@ -12,11 +12,11 @@ internal static class CheckDefinitions
     public static CheckType ToCheckType(CheckDefinition definition) =>
         definition.Type with
         {
-            CheckID = IdOf(definition),
+            CheckID = GetId(definition),
         };
 
     /// <summary>The ID of a standalone check, which defaults to its name.</summary>
-    public static string IdOf(CheckDefinition definition) =>
+    public static string GetId(CheckDefinition definition) =>
         definition.ID.Length > 0 ? definition.ID : definition.Type.Name;
 
     /// <summary>
@@ -29,7 +29,7 @@ internal static class CheckDefinitions
         new()
         {
             Node = node,
-            CheckID = IdOf(definition),
+            CheckID = GetId(definition),
             Name = definition.Type.Name,
             Status = definition.Type.Status.Length > 0 ? definition.Type.Status : HealthStatus.Critical,
             Notes = definition.Type.Notes,
@@ -61,7 +61,7 @@ internal static class CheckDefinitions
             ServiceID = service.ID,
             ServiceName = service.Service,
             ServiceTags = service.Tags,
-            Type = CheckKinds.NameOf(CheckKinds.Get(type)),
+            Type = CheckKinds.GetName(CheckKinds.Get(type)),
             Interval = TextOrNothing(type.Interval),
             Timeout = TextOrNothing(type.Timeout),
         };

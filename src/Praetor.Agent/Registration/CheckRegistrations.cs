@@ -156,7 +156,7 @@ internal sealed class CheckRegistrations(
             // As in Consul, standalone checks have a type only if a client registered them.
             check = check with
             {
-                Type = CheckKinds.NameOf(CheckKinds.Get(type)),
+                Type = CheckKinds.GetName(CheckKinds.Get(type)),
             };
         }
 

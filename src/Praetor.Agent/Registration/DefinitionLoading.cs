@@ -52,7 +52,7 @@ internal sealed partial class DefinitionLoading(
         // 1. Find the entries to remove. Services that are still defined are overwritten instead, so that they keep the
         // checks that clients added, and sidecars keep their ports.
         var before = local.View;
-        var stay = defined.Services.SelectMany(IdsOf).ToHashSet();
+        var stay = defined.Services.SelectMany(ListIds).ToHashSet();
         var goneChecks = before
             .LiveChecks.Where(static it => it.Source == EntrySource.File)
             .Select(static it => it.Check.CheckID)
@@ -132,7 +132,7 @@ internal sealed partial class DefinitionLoading(
     }
 
     /// <summary>The ID of a service, and that of its sidecar if it has one.</summary>
-    private static string[] IdsOf(ServiceDefinition service)
+    private static string[] ListIds(ServiceDefinition service)
     {
         var id = service.ID.Length > 0 ? service.ID : service.Name;
         return service.Connect?.SidecarService is null ? [id] : [id, Sidecars.GetId(id)];

@@ -12,13 +12,13 @@ public static partial class Maintenance
     private const string ServicePrefix = "_service_maintenance:";
 
     /// <summary>The ID of the check that puts one service into maintenance.</summary>
-    public static string CheckIdOf(string serviceId) => ServicePrefix + serviceId;
+    public static string FormatCheckId(string serviceId) => ServicePrefix + serviceId;
 
     /// <summary>Whether a check represents maintenance mode.</summary>
     public static bool Is(string checkId) =>
         checkId == NodeCheckId || checkId.StartsWith(ServicePrefix, StringComparison.Ordinal);
 
-    internal static HealthCheck OfNode(string node, string reason) =>
+    internal static HealthCheck CreateNodeCheck(string node, string reason) =>
         new()
         {
             Node = node,
@@ -29,11 +29,11 @@ public static partial class Maintenance
             Type = "maintenance",
         };
 
-    internal static HealthCheck OfService(string node, NodeService service, string reason) =>
+    internal static HealthCheck CreateServiceCheck(string node, NodeService service, string reason) =>
         new()
         {
             Node = node,
-            CheckID = CheckIdOf(service.ID),
+            CheckID = FormatCheckId(service.ID),
             Name = "Service Maintenance Mode",
             Status = HealthStatus.Critical,
             Notes = reason.Length > 0 ? reason : DefaultReason("service"),

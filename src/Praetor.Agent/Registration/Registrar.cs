@@ -126,7 +126,7 @@ public sealed class Registrar
         CancellationToken cancellationToken
     ) =>
         ChangeAsync(
-            () => SetMaintenanceAsync(Maintenance.OfNode(_settings.NodeName, reason), isEnabled, token),
+            () => SetMaintenanceAsync(Maintenance.CreateNodeCheck(_settings.NodeName, reason), isEnabled, token),
             cancellationToken
         );
 
@@ -142,7 +142,7 @@ public sealed class Registrar
             () =>
                 _local.View.Service(serviceId) is { } entry
                     ? SetMaintenanceAsync(
-                        Maintenance.OfService(_settings.NodeName, entry.Service, reason),
+                        Maintenance.CreateServiceCheck(_settings.NodeName, entry.Service, reason),
                         isEnabled,
                         token
                     )

@@ -55,7 +55,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
         }
 
         return Denied(
-            AuthorizeReplacingCheck(CheckDefinitions.IdOf(definition))
+            AuthorizeReplacingCheck(CheckDefinitions.GetId(definition))
                 ?? (IsProbe(definition.Type) ? AuthorizeProbes() : null)
         );
     }
@@ -72,7 +72,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
 
     /// <summary>Uses a dummy port, which is enough to give the sidecar's default checks their IDs and types.</summary>
     private static ServiceDefinition Completed(ServiceDefinition owner, ServiceDefinition sidecar) =>
-        Sidecars.DefinitionOf(owner, sidecar, port: 1);
+        Sidecars.BuildDefinition(owner, sidecar, port: 1);
 
     private static bool HasProbe(ServiceDefinition definition) => ServiceDefinitions.GetChecks(definition).Any(IsProbe);
 

@@ -26,7 +26,7 @@ internal static class ServiceDefinitions
             Weights = definition.Weights ?? new Weights { Passing = 1, Warning = 1 },
             EnableTagOverride = definition.EnableTagOverride,
             Locality = definition.Locality,
-            Proxy = ProxyOf(definition.Proxy),
+            Proxy = NormalizeProxy(definition.Proxy),
             // A sidecar is registered as a service of its own; its definition is not part of this one.
             Connect = (definition.Connect ?? ServiceConnect.Empty) with
             {
@@ -73,15 +73,15 @@ internal static class ServiceDefinitions
         return tagged;
     }
 
-    private static ConnectProxyConfig ProxyOf(ConnectProxyConfig? proxy) =>
+    private static ConnectProxyConfig NormalizeProxy(ConnectProxyConfig? proxy) =>
         proxy is null
             ? ConnectProxyConfig.Empty
             : proxy with
             {
-                Upstreams = proxy.Upstreams is { } upstreams ? [.. upstreams.Select(UpstreamOf)] : null,
+                Upstreams = proxy.Upstreams is { } upstreams ? [.. upstreams.Select(NormalizeUpstream)] : null,
             };
 
-    private static Upstream UpstreamOf(Upstream upstream) =>
+    private static Upstream NormalizeUpstream(Upstream upstream) =>
         upstream.DestinationType.Length > 0 ? upstream : upstream with { DestinationType = "service" };
 
     /// <summary>

@@ -150,7 +150,7 @@ internal sealed class ServiceRegistrations(
                 return (invalid, null);
             }
 
-            if (Sidecars.PortOf(definition, view, settings) is not { } port)
+            if (Sidecars.ChoosePort(definition, view, settings) is not { } port)
             {
                 return (
                     RegistrationFault.Invalid("Invalid SidecarService: none left of the configured sidecar port range"),
@@ -158,12 +158,12 @@ internal sealed class ServiceRegistrations(
                 );
             }
 
-            sidecar = Sidecars.DefinitionOf(definition, wanted, port);
+            sidecar = Sidecars.BuildDefinition(definition, wanted, port);
             // Only API requests are checked here. As in Consul, an agent starts even if the servers will reject a proxy
             // from its configuration files.
             if (
                 source == EntrySource.Api
-                && ServiceKindRules.FaultsOf(ServiceDefinitions.ToService(sidecar)) is { Count: > 0 } faults
+                && ServiceKindRules.ListFaults(ServiceDefinitions.ToService(sidecar)) is { Count: > 0 } faults
             )
             {
                 return (RegistrationFault.Invalid($"Failed Validation: {MultiError.Format(faults)}"), null);
@@ -185,7 +185,7 @@ internal sealed class ServiceRegistrations(
         var view = local.View;
         foreach (var request in requests)
         {
-            var plan = PlanOf(request, view, before);
+            var plan = BuildPlan(request, view, before);
             if (changedIds.Overlaps(plan.Ids))
             {
                 break;
@@ -200,7 +200,7 @@ internal sealed class ServiceRegistrations(
         return plans;
     }
 
-    private ServicePlan PlanOf(ServiceRequest request, LocalView view, LocalView before)
+    private ServicePlan BuildPlan(ServiceRequest request, LocalView view, LocalView before)
     {
         var (fault, sidecar) = Validate(request.Definition, request.Source, view);
         var plan = new ServicePlan { Fault = fault };

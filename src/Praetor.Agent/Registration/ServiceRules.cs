@@ -44,7 +44,7 @@ internal static class ServiceRules
         {
             Connect = definition.Connect ?? ServiceConnect.Empty,
         };
-        if (ServiceKindRules.FaultsOf(service) is { Count: > 0 } faults)
+        if (ServiceKindRules.ListFaults(service) is { Count: > 0 } faults)
         {
             return RegistrationFault.Invalid($"Validation failed: {MultiError.Format(faults)}");
         }

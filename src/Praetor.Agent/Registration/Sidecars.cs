@@ -18,7 +18,7 @@ internal static class Sidecars
     public static string GetId(string serviceId) => serviceId + IdSuffix;
 
     /// <summary>The port of the existing sidecar, otherwise the first free one; null if the range is used up.</summary>
-    public static int? PortOf(ServiceDefinition owner, LocalView view, RegistrationSettings settings)
+    public static int? ChoosePort(ServiceDefinition owner, LocalView view, RegistrationSettings settings)
     {
         var id = GetId(owner.ID.Length > 0 ? owner.ID : owner.Name);
         if (view.Service(id) is { Service.Port: > 0 } present)
@@ -42,7 +42,7 @@ internal static class Sidecars
     /// <param name="owner">The service.</param>
     /// <param name="sidecar">The service's <c>Connect.SidecarService</c>.</param>
     /// <param name="port">The port, unless the definition has one.</param>
-    public static ServiceDefinition DefinitionOf(ServiceDefinition owner, ServiceDefinition sidecar, int port)
+    public static ServiceDefinition BuildDefinition(ServiceDefinition owner, ServiceDefinition sidecar, int port)
     {
         var ownerId = owner.ID.Length > 0 ? owner.ID : owner.Name;
         var proxy = AddLocalService(sidecar.Proxy ?? ConnectProxyConfig.Empty, owner);

@@ -52,7 +52,7 @@ public sealed class SharedCalls(
         CancellationToken cancellationToken
     )
     {
-        if (request is not QueryOptions options || !method.IsShared || KeyOf(method, options) is not { } key)
+        if (request is not QueryOptions options || !method.IsShared || BuildKey(method, options) is not { } key)
         {
             return inner.CallAsync(method, request, cancellationToken);
         }
@@ -65,7 +65,7 @@ public sealed class SharedCalls(
         return ReadAsync(method, request, key, cancellationToken);
     }
 
-    private CallKey? KeyOf<TRequest, TReply>(RpcMethod<TRequest, TReply> method, QueryOptions request)
+    private CallKey? BuildKey<TRequest, TReply>(RpcMethod<TRequest, TReply> method, QueryOptions request)
     {
         var bytes = new ArrayBufferWriter<byte>(512);
         method.EncodeRequest(bytes, As<TRequest>(request with { MaxQueryTime = default }));

@@ -18,7 +18,7 @@ internal sealed class InstancePool
     /// <summary>An equal instance that is still in memory, or else this one.</summary>
     public CheckServiceNode Intern(CheckServiceNode instance)
     {
-        var hash = HashOf(instance);
+        var hash = ComputeHash(instance);
         lock (_gate)
         {
             if (
@@ -40,14 +40,14 @@ internal sealed class InstancePool
         }
     }
 
-    private static int HashOf(CheckServiceNode instance) =>
-        IndexesOf(instance).Aggregate(HashCode.Combine(instance.Node?.Name, instance.Service?.ID), HashCode.Combine);
+    private static int ComputeHash(CheckServiceNode instance) =>
+        ListIndexes(instance).Aggregate(HashCode.Combine(instance.Node?.Name, instance.Service?.ID), HashCode.Combine);
 
     private static bool AreEqual(CheckServiceNode one, CheckServiceNode other) =>
-        one.SameContent(other) && IndexesOf(one).SequenceEqual(IndexesOf(other));
+        one.SameContent(other) && ListIndexes(one).SequenceEqual(ListIndexes(other));
 
     /// <summary>The Raft indexes, which <see cref="IContentRecord{TSelf}.SameContent"/> ignores.</summary>
-    private static IEnumerable<(ulong?, ulong?)> IndexesOf(CheckServiceNode instance)
+    private static IEnumerable<(ulong?, ulong?)> ListIndexes(CheckServiceNode instance)
     {
         yield return (instance.Node?.CreateIndex, instance.Node?.ModifyIndex);
         yield return (instance.Service?.CreateIndex, instance.Service?.ModifyIndex);

@@ -24,7 +24,7 @@ internal readonly record struct ViewKey(string Datacenter, string Service, bool 
 
     public int Length => Datacenter.Length + Peer.Length + Service.Length + Token.Length;
 
-    public static ViewKey Of(ServiceSpecificRequest request) =>
+    public static ViewKey FromRequest(ServiceSpecificRequest request) =>
         new(
             request.Datacenter,
             NameCase.Lower(request.ServiceName),

@@ -83,7 +83,7 @@ public sealed class ServiceViews(
         CancellationToken cancellationToken
     )
     {
-        if (Enter(ViewKey.Of(request)) is not { } view)
+        if (Enter(ViewKey.FromRequest(request)) is not { } view)
         {
             return await link.CallAsync(HealthMethods.ServiceNodes, request, cancellationToken);
         }
@@ -92,7 +92,7 @@ public sealed class ServiceViews(
         IndexedCheckServiceNodes? reply;
         try
         {
-            using var deadline = new CancellationTokenSource(WaitOf(request), time);
+            using var deadline = new CancellationTokenSource(ChooseWait(request), time);
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(
                 deadline.Token,
                 _leaving.Token,
@@ -175,7 +175,7 @@ public sealed class ServiceViews(
         }
     }
 
-    private TimeSpan WaitOf(ServiceSpecificRequest request)
+    private TimeSpan ChooseWait(ServiceSpecificRequest request)
     {
         lock (_gate)
         {

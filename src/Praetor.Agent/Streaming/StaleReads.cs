@@ -66,7 +66,7 @@ public sealed class StaleReads(
     /// <summary>
     /// The limit for <see cref="TokenCheckAgeMax"/> that <c>acl.token_ttl</c> and <c>acl.down_policy</c> set.
     /// </summary>
-    public static TimeSpan TokenCheckAgeMaxOf(AclSettings acl)
+    public static TimeSpan ComputeTokenCheckAgeMax(AclSettings acl)
     {
         if (!acl.Enabled || acl.ExtendsCache)
         {
@@ -89,7 +89,7 @@ public sealed class StaleReads(
                 : inner.CallAsync(method, request, cancellationToken);
         }
 
-        var key = ViewKey.Of(read);
+        var key = ViewKey.FromRequest(read);
         return TryReadView(key, read, out var isCounted) is TReply reply
                 ? ValueTask.FromResult(RpcResult.Success(reply))
             : isCounted ? inner.CallAsync(method, request, cancellationToken)

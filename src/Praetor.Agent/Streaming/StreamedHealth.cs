@@ -25,7 +25,7 @@ public sealed class StreamedHealth(IServerLink inner, WaitForHealth wait) : ISer
     /// Creates the link for a server agent, which needs no subscription. Its queries block on the state store, and the
     /// responses get the same headers as those from a subscription.
     /// </summary>
-    public static StreamedHealth OfServer(IServerLink server) =>
+    public static StreamedHealth ForServer(IServerLink server) =>
         new(
             server,
             async (request, cancellationToken) =>

@@ -88,7 +88,7 @@ internal sealed class ViewContent(InstancePool pool)
         foreach (var (received, isGone) in changes)
         {
             var instance = isGone ? received : pool.Intern(received);
-            var key = InstanceKey.Of(instance);
+            var key = InstanceKey.FromInstance(instance);
             growth -= instances.Remove(key, out var old) ? old.Bytes : 0;
             if (!isGone)
             {
@@ -103,7 +103,7 @@ internal sealed class ViewContent(InstancePool pool)
 
     private readonly record struct InstanceKey(string Node, string Id)
     {
-        public static InstanceKey Of(CheckServiceNode instance) =>
+        public static InstanceKey FromInstance(CheckServiceNode instance) =>
             new(NameCase.Lower(instance.Node?.Name ?? ""), NameCase.Lower(instance.Service?.ID ?? ""));
     }
 }

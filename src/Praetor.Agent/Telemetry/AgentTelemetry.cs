@@ -50,7 +50,7 @@ public sealed class AgentTelemetry : IMeterFactory
         _collector = new MetricCollector(_registry);
         _load = new LoadHistory(_registry, Interval);
         _started = time.GetUtcNow();
-        _began = BeginOf(_started);
+        _began = RoundDownToInterval(_started);
     }
 
     /// <summary>Measures memory and disk at the end of each interval.</summary>
@@ -100,7 +100,7 @@ public sealed class AgentTelemetry : IMeterFactory
     }
 
     /// <summary>Returns this agent's load samples from the last hour.</summary>
-    public AgentLoad LoadOf(NodeConfig node)
+    public AgentLoad CopyLoad(NodeConfig node)
     {
         lock (_gate)
         {
@@ -155,7 +155,7 @@ public sealed class AgentTelemetry : IMeterFactory
     }
 
     /// <summary>The full names of a metric; empty if it is not reported.</summary>
-    internal IEnumerable<string> NamesOf(MetricFamily metric, bool withHost) => _names.Get(metric, withHost);
+    internal IEnumerable<string> ListNames(MetricFamily metric, bool withHost) => _names.Get(metric, withHost);
 
     /// <summary>Waits until the current interval has ended; null if the agent stops before.</summary>
     public Task<MetricReport?> NextAsync(CancellationToken cancellationToken)
@@ -200,7 +200,7 @@ public sealed class AgentTelemetry : IMeterFactory
             _load.Add(machine with { Time = (_began + Interval).ToUnixTimeSeconds() });
             _collector.BeginInterval((int)(Max(IdleMin, _config.PrometheusRetention) / Interval));
             // The timer may fire slightly early, which must not repeat the interval.
-            (_last, _began) = (report, BeginOf(_time.GetUtcNow() + TimeSpan.FromSeconds(1)));
+            (_last, _began) = (report, RoundDownToInterval(_time.GetUtcNow() + TimeSpan.FromSeconds(1)));
             if (_next.TrySetResult(report))
             {
                 _next = NewCompletion();
@@ -219,7 +219,7 @@ public sealed class AgentTelemetry : IMeterFactory
         }
     }
 
-    private static DateTimeOffset BeginOf(DateTimeOffset now) =>
+    private static DateTimeOffset RoundDownToInterval(DateTimeOffset now) =>
         new(now.Ticks - (now.Ticks % Interval.Ticks), now.Offset);
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;

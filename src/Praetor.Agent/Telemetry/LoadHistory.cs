@@ -31,8 +31,8 @@ internal sealed class LoadHistory(MetricRegistry registry, TimeSpan interval)
                 CommitMilliseconds = commits.Count > 0 ? commits.Mean : 0,
                 CommitMillisecondsMax = commits.Count > 0 ? commits.WithExtremes().Max : 0,
                 Watchers = (long)
-                    SeriesOf("rpc.queries_blocking")
-                        .Concat(SeriesOf("grpc.server.streams"))
+                    FindSeries("rpc.queries_blocking")
+                        .Concat(FindSeries("grpc.server.streams"))
                         .Select(static it => it.Level)
                         .Where(double.IsFinite)
                         .Sum(),
@@ -41,8 +41,8 @@ internal sealed class LoadHistory(MetricRegistry registry, TimeSpan interval)
     }
 
     private Tally GetTotal(string name) =>
-        SeriesOf(name).Aggregate(Tally.Empty, static (sum, series) => sum.Plus(series.Interval.Total));
+        FindSeries(name).Aggregate(Tally.Empty, static (sum, series) => sum.Plus(series.Interval.Total));
 
-    private IEnumerable<MetricSeries> SeriesOf(string name) =>
+    private IEnumerable<MetricSeries> FindSeries(string name) =>
         registry.Families.Where(metric => metric.Name == name).SelectMany(static metric => metric.Series);
 }

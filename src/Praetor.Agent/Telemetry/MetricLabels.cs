@@ -44,7 +44,7 @@ internal sealed class MetricLabels
             for (var at = 0; at < alternate.Length; at++)
             {
                 var (name, value) = other.Pairs[at];
-                if (alternate[at].Key != name || TextOf(alternate[at].Value) != value)
+                if (alternate[at].Key != name || ToText(alternate[at].Value) != value)
                 {
                     return false;
                 }
@@ -58,7 +58,7 @@ internal sealed class MetricLabels
             var hash = 0;
             foreach (var tag in alternate)
             {
-                hash = Combine(hash, TextOf(tag.Value));
+                hash = Combine(hash, ToText(tag.Value));
             }
 
             return hash;
@@ -69,7 +69,7 @@ internal sealed class MetricLabels
             var pairs = new KeyValuePair<string, string>[alternate.Length];
             for (var at = 0; at < pairs.Length; at++)
             {
-                pairs[at] = new KeyValuePair<string, string>(alternate[at].Key, TextOf(alternate[at].Value));
+                pairs[at] = new KeyValuePair<string, string>(alternate[at].Key, ToText(alternate[at].Value));
             }
 
             return new MetricLabels(pairs);
@@ -89,6 +89,6 @@ internal sealed class MetricLabels
             return hash;
         }
 
-        private static string TextOf(object? value) => value as string ?? value?.ToString() ?? "";
+        private static string ToText(object? value) => value as string ?? value?.ToString() ?? "";
     }
 }

@@ -104,7 +104,7 @@ internal sealed class MetricRegistry : IMeterFactory
             // Instruments with the same name share a family, for example those of the two gossip pools.
             if (!_families.TryGetValue(instrument.Name, out family))
             {
-                family = new MetricFamily(instrument, KindOf(instrument), _keepsDistributions);
+                family = new MetricFamily(instrument, ChooseKind(instrument), _keepsDistributions);
                 _families.Add(instrument.Name, family);
             }
 
@@ -154,7 +154,7 @@ internal sealed class MetricRegistry : IMeterFactory
         }
     }
 
-    private static MetricKind KindOf(Instrument instrument) =>
+    private static MetricKind ChooseKind(Instrument instrument) =>
         instrument switch
         {
             Counter<long> or Counter<double> or ObservableCounter<double> => MetricKind.Counter,

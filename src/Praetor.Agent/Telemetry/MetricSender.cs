@@ -78,7 +78,7 @@ public sealed partial class MetricSender
         foreach (var change in changes)
         {
             // DogStatsD already knows the host that a metric comes from.
-            foreach (var name in _telemetry.NamesOf(change.Metric, withHost: destination.Tags is null))
+            foreach (var name in _telemetry.ListNames(change.Metric, withHost: destination.Tags is null))
             {
                 packets.Add(name, change);
             }

@@ -11,14 +11,14 @@ public sealed record OtlpConfig(Uri? Metrics, Uri? Traces)
     /// <summary>Reads the environment variables. A value that is not an HTTP or HTTPS URL is ignored.</summary>
     /// <param name="variable">The value of a variable; null or empty if it is not set.</param>
     public static OtlpConfig Read(Func<string, string?> variable) =>
-        new(AddressOf(variable, "METRICS", "/v1/metrics"), AddressOf(variable, "TRACES", "/v1/traces"));
+        new(FindAddress(variable, "METRICS", "/v1/metrics"), FindAddress(variable, "TRACES", "/v1/traces"));
 
     /// <summary>Whether a variable turns off the export of a signal, <c>METRICS</c> or <c>TRACES</c>.</summary>
     public static bool IsTurnedOff(Func<string, string?> variable, string signal) =>
         variable($"OTEL_{signal}_EXPORTER") == "none" || variable("OTEL_SDK_DISABLED") == "true";
 
     /// <summary>The signal's own endpoint, or else the common endpoint with the standard path.</summary>
-    private static Uri? AddressOf(Func<string, string?> variable, string signal, string path)
+    private static Uri? FindAddress(Func<string, string?> variable, string signal, string path)
     {
         if (IsTurnedOff(variable, signal))
         {

@@ -25,50 +25,50 @@ internal sealed class OtlpMetrics(DateTimeOffset started, DateTimeOffset now)
         var scope = new Otlp.ScopeMetrics
         {
             Scope = new() { Name = "praetor" },
-            Metrics = { _metrics.Select(it => MetricOf(it.Name, it.Metric, it.Series)) },
+            Metrics = { _metrics.Select(it => BuildMetric(it.Name, it.Metric, it.Series)) },
         };
         var all = new Otlp.ResourceMetrics
         {
-            Resource = new() { Attributes = { AttributesOf(resource) } },
+            Resource = new() { Attributes = { ToAttributes(resource) } },
             ScopeMetrics = { scope },
         };
         return new Otlp.ExportMetricsServiceRequest { ResourceMetrics = { all } }.ToByteArray();
     }
 
-    private Otlp.Metric MetricOf(string name, MetricFamily family, IReadOnlyList<MetricSeries> series)
+    private Otlp.Metric BuildMetric(string name, MetricFamily family, IReadOnlyList<MetricSeries> series)
     {
         var metric = new Otlp.Metric { Name = name, Description = family.Help };
         switch (family.Kind)
         {
             case MetricKind.Gauge:
-                metric.Gauge = new() { DataPoints = { series.Select(one => NumberOf(one, one.Level)) } };
+                metric.Gauge = new() { DataPoints = { series.Select(one => BuildNumberPoint(one, one.Level)) } };
                 break;
             case MetricKind.Counter:
                 metric.Sum = new()
                 {
-                    DataPoints = { series.Select(one => NumberOf(one, one.Sum)) },
+                    DataPoints = { series.Select(one => BuildNumberPoint(one, one.Sum)) },
                     AggregationTemporality = Otlp.AggregationTemporality.Cumulative,
                     IsMonotonic = true,
                 };
                 break;
             case MetricKind.Sample:
-                metric.Summary = new() { DataPoints = { series.Select(SummaryOf) } };
+                metric.Summary = new() { DataPoints = { series.Select(BuildSummary) } };
                 break;
         }
 
         return metric;
     }
 
-    private Otlp.NumberDataPoint NumberOf(MetricSeries series, double value) =>
+    private Otlp.NumberDataPoint BuildNumberPoint(MetricSeries series, double value) =>
         new()
         {
             StartTimeUnixNano = ToNanoseconds(started),
             TimeUnixNano = ToNanoseconds(now),
             AsDouble = value,
-            Attributes = { AttributesOf(series.Labels) },
+            Attributes = { ToAttributes(series.Labels) },
         };
 
-    private Otlp.SummaryDataPoint SummaryOf(MetricSeries series)
+    private Otlp.SummaryDataPoint BuildSummary(MetricSeries series)
     {
         var values = series.Interval.RecentValues();
         var point = new Otlp.SummaryDataPoint
@@ -77,7 +77,7 @@ internal sealed class OtlpMetrics(DateTimeOffset started, DateTimeOffset now)
             TimeUnixNano = ToNanoseconds(now),
             Count = (ulong)series.Count,
             Sum = series.Sum,
-            Attributes = { AttributesOf(series.Labels) },
+            Attributes = { ToAttributes(series.Labels) },
         };
         foreach (var quantile in values.Total > 0 ? Quantiles : [])
         {
@@ -89,7 +89,7 @@ internal sealed class OtlpMetrics(DateTimeOffset started, DateTimeOffset now)
         return point;
     }
 
-    private static IEnumerable<Otlp.KeyValue> AttributesOf(IEnumerable<KeyValuePair<string, string>> attributes) =>
+    private static IEnumerable<Otlp.KeyValue> ToAttributes(IEnumerable<KeyValuePair<string, string>> attributes) =>
         attributes.Select(static pair => new Otlp.KeyValue
         {
             Key = pair.Key,

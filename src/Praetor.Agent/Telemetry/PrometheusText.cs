@@ -17,8 +17,8 @@ internal sealed class PrometheusText
     /// <param name="series">The series to report.</param>
     public void Add(string name, MetricFamily metric, IEnumerable<MetricSeries> series)
     {
-        var flat = NameOf(name);
-        Declare(flat, TypeOf(metric.Kind), metric.Help.Length > 0 ? metric.Help : name);
+        var flat = SanitizeName(name);
+        Declare(flat, FormatType(metric.Kind), metric.Help.Length > 0 ? metric.Help : name);
         foreach (var one in series)
         {
             switch (metric.Kind)
@@ -43,7 +43,7 @@ internal sealed class PrometheusText
     {
         foreach (var (labels, value) in series)
         {
-            _text.Append(name).Append('{').Append(labels).Append("} ").Append(TextOf(value)).Append('\n');
+            _text.Append(name).Append('{').Append(labels).Append("} ").Append(FormatValue(value)).Append('\n');
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class PrometheusText
         var separator = '{';
         foreach (var (label, text) in series.Labels)
         {
-            _text.Append(separator).Append(FormatLabel(NameOf(label), text));
+            _text.Append(separator).Append(FormatLabel(SanitizeName(label), text));
             separator = ',';
         }
 
@@ -85,10 +85,10 @@ internal sealed class PrometheusText
             separator = ',';
         }
 
-        _text.Append(separator == ',' ? "} " : " ").Append(TextOf(value)).Append('\n');
+        _text.Append(separator == ',' ? "} " : " ").Append(FormatValue(value)).Append('\n');
     }
 
-    private static string TypeOf(MetricKind kind) =>
+    private static string FormatType(MetricKind kind) =>
         kind switch
         {
             MetricKind.Counter => "counter",
@@ -99,7 +99,7 @@ internal sealed class PrometheusText
     /// <summary>
     /// Replaces invalid characters with underscores, as Consul does. Colons, which occur in event names, are valid.
     /// </summary>
-    private static string NameOf(string name) =>
+    private static string SanitizeName(string name) =>
         string.Create(
             name.Length,
             name,
@@ -120,7 +120,7 @@ internal sealed class PrometheusText
         return quotes ? escaped.Replace("\"", "\\\"", StringComparison.Ordinal) : escaped;
     }
 
-    public static string TextOf(double value) =>
+    public static string FormatValue(double value) =>
         value switch
         {
             double.NaN => "NaN",

@@ -31,7 +31,7 @@ internal sealed class ValueDistribution
             counts = Interlocked.CompareExchange(ref _counts, made, null) ?? made;
         }
 
-        Interlocked.Increment(ref counts[BucketOf(value)]);
+        Interlocked.Increment(ref counts[FindBucket(value)]);
     }
 
     /// <summary>What was counted since the last call.</summary>
@@ -43,14 +43,14 @@ internal sealed class ValueDistribution
         {
             if (Volatile.Read(ref counts[bucket]) != 0)
             {
-                taken.Add(ValueOf(bucket), Interlocked.Exchange(ref counts[bucket], 0));
+                taken.Add(ComputeMidpoint(bucket), Interlocked.Exchange(ref counts[bucket], 0));
             }
         }
 
         return taken;
     }
 
-    private static int BucketOf(double value)
+    private static int FindBucket(double value)
     {
         if (!(value > 0))
         {
@@ -62,7 +62,7 @@ internal sealed class ValueDistribution
     }
 
     /// <summary>The middle of a bucket.</summary>
-    private static double ValueOf(int bucket)
+    private static double ComputeMidpoint(int bucket)
     {
         var leading = (long)bucket + ((ExponentMin + ExponentBias) * BucketsPerDoubling);
         return BitConverter.Int64BitsToDouble((leading << BucketShift) | (1L << (BucketShift - 1)));

@@ -114,7 +114,7 @@ internal sealed class ChainCertificate
     /// <summary>
     /// Whether both are for the same subject, names and key, like a certificate and its cross-signed form.
     /// </summary>
-    public bool HasSubjectOf(ChainCertificate other) =>
+    public bool HasSameSubject(ChainCertificate other) =>
         Subject.RawData.AsSpan().SequenceEqual(other.Subject.RawData)
         && Key.EncodedKeyValue.RawData.AsSpan().SequenceEqual(other.Key.EncodedKeyValue.RawData)
         && AlternativeNames.Span.SequenceEqual(other.AlternativeNames.Span);

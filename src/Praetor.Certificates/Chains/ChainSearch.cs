@@ -63,7 +63,7 @@ internal sealed class ChainSearch(
     private bool ContinuesWith(ChainCertificate issuer, bool isCA)
     {
         var last = _chain[^1];
-        if (!last.NamesAsIssuer(issuer) || _chain.Exists(issuer.HasSubjectOf) || !IsSignedBy(last, issuer))
+        if (!last.NamesAsIssuer(issuer) || _chain.Exists(issuer.HasSameSubject) || !IsSignedBy(last, issuer))
         {
             return false;
         }

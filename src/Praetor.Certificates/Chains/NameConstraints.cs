@@ -59,27 +59,27 @@ internal sealed class NameConstraints
             return null;
         }
 
-        var labels = name.Kind == NameKind.Address ? [] : DomainOf(name);
+        var labels = name.Kind == NameKind.Address ? [] : ParseDomain(name);
         if (labels is null)
         {
-            return $"{KindOf(name)} \"{name.Text}\" cannot be matched against constraints";
+            return $"{DescribeKind(name)} \"{name.Text}\" cannot be matched against constraints";
         }
 
         if (excluded.Exists(subtree => Contains(subtree, name, labels) || WildcardMatches(name, subtree)))
         {
-            return $"{KindOf(name)} \"{name.Text}\" is excluded by a constraint";
+            return $"{DescribeKind(name)} \"{name.Text}\" is excluded by a constraint";
         }
 
         if (permitted.Count > 0 && !permitted.Exists(subtree => Contains(subtree, name, labels)))
         {
-            return $"{KindOf(name)} \"{name.Text}\" is not permitted by any constraint";
+            return $"{DescribeKind(name)} \"{name.Text}\" is not permitted by any constraint";
         }
 
         return null;
     }
 
     /// <summary>The domain labels of a DNS name, email address or URI. Null if the domain is invalid.</summary>
-    private static string[]? DomainOf(GeneralName name) =>
+    private static string[]? ParseDomain(GeneralName name) =>
         name.Kind switch
         {
             NameKind.Email => name.Text.Split('@') is [[_, ..], var domain] ? HostNames.ParseLabels(domain) : null,
@@ -120,7 +120,7 @@ internal sealed class NameConstraints
             && domain.Zip(labels[^domain.Length..]).All(static pair => Ascii.EqualsIgnoreCase(pair.First, pair.Second));
     }
 
-    private static string KindOf(GeneralName name) =>
+    private static string DescribeKind(GeneralName name) =>
         name.Kind switch
         {
             NameKind.Email => "email address",
@@ -157,7 +157,7 @@ internal sealed class NameConstraints
         {
             NameKind.Address => subtree.Value.Length is 8 or 32
                 && IsPrefixMask(subtree.Value[(subtree.Value.Length / 2)..]),
-            NameKind.Email when subtree.Text.Contains('@') => DomainOf(subtree) is not null,
+            NameKind.Email when subtree.Text.Contains('@') => ParseDomain(subtree) is not null,
             NameKind.Uri when HostNames.ParseAddress(subtree.Text) is not null => false,
             _ => subtree.Text == "." || HostNames.ParseLabels(subtree.Text) is not null,
         };

@@ -34,7 +34,7 @@ public sealed record TlsClient
             // A resumed session has no intermediate certificates, and may have been verified with other CAs.
             AllowTlsResume = false,
             AllowRenegotiation = false,
-            CertificateChainPolicy = CertificateTrust.PolicyOf(Trust),
+            CertificateChainPolicy = CertificateTrust.BuildChainPolicy(Trust),
             RemoteCertificateValidationCallback = (stream, certificate, chain, _) =>
                 Accepts((SslStream)stream, certificate as X509Certificate2, chain),
         };

@@ -37,7 +37,7 @@ public sealed record TlsServer
             ClientCertificateRequired = ClientTrust is not null,
             // A resumed session has no intermediate certificates, and may have been verified with other CAs.
             AllowTlsResume = false,
-            CertificateChainPolicy = CertificateTrust.PolicyOf(ClientTrust),
+            CertificateChainPolicy = CertificateTrust.BuildChainPolicy(ClientTrust),
             RemoteCertificateValidationCallback = (_, certificate, chain, _) =>
             {
                 if (Validate(certificate as X509Certificate2, chain) is not { } rejection)

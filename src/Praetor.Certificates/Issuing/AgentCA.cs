@@ -24,7 +24,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var serial = NewSerial();
-        var request = new CertificateRequest(SubjectOf(options, serial), key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(BuildSubject(options, serial), key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(
                 X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign,
@@ -32,7 +32,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
             )
         );
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, critical: true));
-        var identifier = KeyIdentifierOf(request.PublicKey);
+        var identifier = CreateKeyIdentifier(request.PublicKey);
         request.CertificateExtensions.Add(identifier);
         request.CertificateExtensions.Add(
             X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(identifier)
@@ -74,7 +74,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
         }
 
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, critical: true));
-        request.CertificateExtensions.Add(KeyIdentifierOf(request.PublicKey));
+        request.CertificateExtensions.Add(CreateKeyIdentifier(request.PublicKey));
         if (certificate.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is { } issuer)
         {
             request.CertificateExtensions.Add(
@@ -122,7 +122,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
         throw new CryptographicException("the key is neither ECDSA nor RSA");
     }
 
-    private static X500DistinguishedName SubjectOf(CAOptions options, byte[] serial)
+    private static X500DistinguishedName BuildSubject(CAOptions options, byte[] serial)
     {
         var product = options.HasConsulSubject ? "Consul" : "Praetor";
         var number = new BigInteger(serial, isUnsigned: true, isBigEndian: true).ToString(CultureInfo.InvariantCulture);
@@ -152,7 +152,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
         return serial;
     }
 
-    private static X509SubjectKeyIdentifierExtension KeyIdentifierOf(PublicKey key) =>
+    private static X509SubjectKeyIdentifierExtension CreateKeyIdentifier(PublicKey key) =>
         new(key, X509SubjectKeyIdentifierHashAlgorithm.Sha256, critical: false);
 
     /// <summary>The extension of RFC 5280, section 4.2.1.10, which the framework can read but not write.</summary>

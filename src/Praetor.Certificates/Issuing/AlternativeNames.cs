@@ -49,9 +49,9 @@ public sealed record AlternativeNames
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
         {
-            Write(NameKind.Dns, Dns.Select(AsciiOf));
+            Write(NameKind.Dns, Dns.Select(EncodeAscii));
             Write(NameKind.Address, Addresses.Select(static text => IPText.ParseHost(text).GetAddressBytes()));
-            Write(NameKind.Uri, Uris.Select(AsciiOf));
+            Write(NameKind.Uri, Uris.Select(EncodeAscii));
         }
 
         return new X509Extension(Oid, writer.Encode(), isCritical);
@@ -65,6 +65,6 @@ public sealed record AlternativeNames
         }
     }
 
-    private static byte[] AsciiOf(string name) =>
+    private static byte[] EncodeAscii(string name) =>
         Ascii.IsValid(name) ? Encoding.ASCII.GetBytes(name) : throw new CryptographicException("a name is not ASCII");
 }

@@ -56,7 +56,7 @@ public sealed class SigningKey : IDisposable
     public static SigningKey FromPem(string pem)
     {
         var key = PemBlocks.PrivateKey(pem) ?? throw new CryptographicException(PemBlocks.Missing);
-        var labelled = PemEncoding.WriteString(KeyPair.LabelOf(key), key);
+        var labelled = PemEncoding.WriteString(KeyPair.DetectLabel(key), key);
         return Import(ECDsa.Create(), labelled)
             ?? Import(RSA.Create(), labelled)
             ?? throw new CryptographicException("the private key is neither ECDSA nor RSA");

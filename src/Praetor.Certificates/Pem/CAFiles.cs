@@ -54,7 +54,7 @@ public static class CAFiles
     /// <exception cref="CryptographicException">
     /// There is no file, or one has no certificate that can be used.
     /// </exception>
-    public static CertificateTrust TrustOf(
+    public static CertificateTrust LoadTrust(
         IReadOnlyList<string> paths,
         Func<string, string> textOf,
         Action<string>? skipped

@@ -27,7 +27,7 @@ public static class KeyPair
         {
             return X509Certificate2.CreateFromPem(
                 certificate.ExportCertificatePem(),
-                PemEncoding.WriteString(LabelOf(key), key)
+                PemEncoding.WriteString(DetectLabel(key), key)
             );
         }
         catch (ArgumentException other)
@@ -37,7 +37,7 @@ public static class KeyPair
     }
 
     /// <summary>All three forms begin with a version. The type of the second field tells them apart.</summary>
-    internal static string LabelOf(byte[] key)
+    internal static string DetectLabel(byte[] key)
     {
         try
         {

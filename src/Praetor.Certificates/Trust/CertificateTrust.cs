@@ -73,15 +73,15 @@ public sealed class CertificateTrust
 
     /// <summary>A certificate's URI alternative names, without normalization. This does not verify the chain.</summary>
     /// <returns>None if the certificate is malformed.</returns>
-    public static IReadOnlyList<string> GetUris(X509Certificate2 certificate) => NamesOf(certificate, NameKind.Uri);
+    public static IReadOnlyList<string> GetUris(X509Certificate2 certificate) => ReadNames(certificate, NameKind.Uri);
 
     /// <summary>
     /// The DNS names in the peer's certificate, or an empty list if it presented none. This does not verify the chain.
     /// </summary>
-    public static IReadOnlyList<string> DnsNamesOf(SslStream connection) =>
-        connection.RemoteCertificate is X509Certificate2 certificate ? NamesOf(certificate, NameKind.Dns) : [];
+    public static IReadOnlyList<string> ReadDnsNames(SslStream connection) =>
+        connection.RemoteCertificate is X509Certificate2 certificate ? ReadNames(certificate, NameKind.Dns) : [];
 
-    private static IReadOnlyList<string> NamesOf(X509Certificate2 certificate, NameKind kind)
+    private static IReadOnlyList<string> ReadNames(X509Certificate2 certificate, NameKind kind)
     {
         try
         {
@@ -120,11 +120,11 @@ public sealed class CertificateTrust
                 purpose,
                 now
             );
-            return ErrorOf(search.Validate(new ChainCertificate(own), host));
+            return FormatError(search.Validate(new ChainCertificate(own), host));
         }
         catch (CryptographicException malformed)
         {
-            return ErrorOf(malformed.Message);
+            return FormatError(malformed.Message);
         }
     }
 
@@ -139,7 +139,7 @@ public sealed class CertificateTrust
     /// builds a chain of its own, which collects the certificates that the peer has sent. Without a policy it would
     /// fetch issuers from the addresses in them.
     /// </summary>
-    internal static X509ChainPolicy PolicyOf(CertificateTrust? trust) =>
+    internal static X509ChainPolicy BuildChainPolicy(CertificateTrust? trust) =>
         new()
         {
             TrustMode = trust is { UsesSystemRoots: true }
@@ -150,7 +150,7 @@ public sealed class CertificateTrust
         };
 
     /// <summary>
-    /// Verifies the certificate and chain that a handshake with <see cref="PolicyOf"/> passes to its callback.
+    /// Verifies the certificate and chain that a handshake with <see cref="BuildChainPolicy"/> passes to its callback.
     /// </summary>
     internal string? Validate(X509Certificate2 own, X509Chain chain, Oid purpose, string? host)
     {
@@ -168,10 +168,10 @@ public sealed class CertificateTrust
                 host,
                 now
             )
-            : ErrorOf($"certificate is not trusted: {chain.ChainStatus.FirstOrDefault().StatusInformation}");
+            : FormatError($"certificate is not trusted: {chain.ChainStatus.FirstOrDefault().StatusInformation}");
     }
 
-    private static string? ErrorOf(string? fault) => fault is null ? null : $"x509: {Printable(fault)}";
+    private static string? FormatError(string? fault) => fault is null ? null : $"x509: {Printable(fault)}";
 
     private static List<ChainCertificate> MachineCACertificates()
     {

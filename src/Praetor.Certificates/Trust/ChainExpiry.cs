@@ -37,10 +37,10 @@ public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateT
     /// certificate, the result is the last CA to expire. This is only for warnings, and verifies nothing.
     /// </summary>
     /// <returns>Null if there is neither a certificate nor a CA.</returns>
-    public static ChainExpiry? Of(OwnCertificate? own, CertificateTrust? trust)
+    public static ChainExpiry? Find(OwnCertificate? own, CertificateTrust? trust)
     {
         var caCertificates = trust?.CACertificates ?? [];
-        var first = own is null ? Latest(caCertificates) : ChainOf(own, caCertificates).MinBy(static it => it.NotAfter);
+        var first = own is null ? Latest(caCertificates) : BuildChain(own, caCertificates).MinBy(static it => it.NotAfter);
         return first is null ? null : new ChainExpiry(first.Subject.Name, first.NotBefore, first.NotAfter);
     }
 
@@ -49,7 +49,7 @@ public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateT
         : NotAfter - now < WarningTimeMax && NotAfter - now < (NotAfter - NotBefore) / 3 ? CertificateAge.NearExpiry
         : CertificateAge.Valid;
 
-    private static List<ChainCertificate> ChainOf(OwnCertificate own, IReadOnlyList<ChainCertificate> caCertificates)
+    private static List<ChainCertificate> BuildChain(OwnCertificate own, IReadOnlyList<ChainCertificate> caCertificates)
     {
         List<ChainCertificate> issuers = [.. caCertificates, .. own.Chain[1..]];
         var chain = own.Chain[..1];

@@ -39,7 +39,7 @@ internal static class AclJson
     }
 
     /// <summary>Omits the fields that list output does not have.</summary>
-    public static JsonObject OfListed<T>(T value)
+    public static JsonObject FromListItem<T>(T value)
         where T : IJsonRecord<T>
     {
         var json = From(value);

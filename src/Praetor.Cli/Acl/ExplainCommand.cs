@@ -56,18 +56,18 @@ internal sealed class ExplainCommand : AclCommand
             .Api.ExplainAsync(accessor, requested, Reading, cancellationToken)
             .OrFailAsync("Error explaining the permission");
         ExitCode = explanation.Allow ? ExitCodes.Success : Denied;
-        return _format.Show(explanation, static (value, _) => TextOf(value));
+        return _format.Show(explanation, static (value, _) => FormatExplanation(value));
     }
 
-    private static string TextOf(AclExplanation explanation) =>
+    private static string FormatExplanation(AclExplanation explanation) =>
         new TextBlock()
             .Add("AccessorID", explanation.AccessorID)
             .Add("Decision", explanation.Allow ? "allow" : "deny")
             .Add("Reason", explanation.Reason)
-            .AddSection("Matching Rules", (explanation.Rules ?? []).Select(TextOf))
+            .AddSection("Matching Rules", (explanation.Rules ?? []).Select(FormatExplanation))
             .ToString();
 
-    private static string TextOf(AclExplainedRule rule) =>
+    private static string FormatExplanation(AclExplainedRule rule) =>
         $"{rule.Rule}: {rule.Level}, from {rule.Source} {GoQuote.Quote(rule.SourceName)}"
         + (rule.RoleName.Length == 0 ? "" : $" of role {GoQuote.Quote(rule.RoleName)}")
         + (rule.Decides ? " (decides)" : "");

@@ -31,6 +31,6 @@ internal sealed class FormatFlags(GoFlagSet flags, string? metaHelp = "Shows met
     public string ShowAll<T>(IReadOnlyList<T> values, Func<T, bool, string> pretty, string separator = "")
         where T : IJsonRecord<T> =>
         IsJson
-            ? AclJson.Text(new JsonArray([.. values.Select(AclJson.OfListed)]))
+            ? AclJson.Text(new JsonArray([.. values.Select(AclJson.FromListItem)]))
             : string.Join(separator, values.Select(value => pretty(value, ShowsMeta)));
 }

@@ -28,12 +28,12 @@ internal sealed class SetAgentTokenCommand : AclCommand
         {
             [] => throw new CommandException("Error! Missing TYPE and TOKEN arguments"),
             [var only] => throw new CommandException(
-                KindOf(only) is null ? "Error! Missing TYPE argument" : "Error! Missing TOKEN argument"
+                ParseKind(only) is null ? "Error! Missing TYPE argument" : "Error! Missing TOKEN argument"
             ),
             [var first, var second] => (first, second),
             var all => throw new CommandException($"Error! Too many arguments: expected 2 got {all.Count}"),
         };
-        var kind = KindOf(type) ?? throw new CommandException("Unknown token type");
+        var kind = ParseKind(type) ?? throw new CommandException("Unknown token type");
         var secret = await call.LoadReplacementAsync(source, "Error reading provided token", cancellationToken);
         await call
             .Api.SetAgentTokenAsync(kind, secret.Trim(), cancellationToken)
@@ -41,7 +41,7 @@ internal sealed class SetAgentTokenCommand : AclCommand
         return $"ACL token {GoQuote.Quote(type)} set successfully";
     }
 
-    private static string? KindOf(string type) =>
+    private static string? ParseKind(string type) =>
         type switch
         {
             "recovery" or "agent_recovery" => "agent_recovery",

@@ -61,7 +61,7 @@ internal sealed class CatalogServicesCommand : ApiCommand
                         context.Output,
                         [
                             ["Service", "Tags"],
-                            .. services.Select(static it => (string[])[it.Key, TextOf(it.Value)]),
+                            .. services.Select(static it => (string[])[it.Key, FormatTags(it.Value)]),
                         ]
                     );
                     return ExitCodes.Success;
@@ -105,7 +105,7 @@ internal sealed class CatalogServicesCommand : ApiCommand
         {
             if (_tags.Value)
             {
-                text.Append(Columns.Printable(name.PadRight(width) + TextOf(tags)));
+                text.Append(Columns.Printable(name.PadRight(width) + FormatTags(tags)));
             }
             else
             {
@@ -118,6 +118,6 @@ internal sealed class CatalogServicesCommand : ApiCommand
         return text.ToString();
     }
 
-    private static string TextOf(IEnumerable<string> tags) =>
+    private static string FormatTags(IEnumerable<string> tags) =>
         string.Join(',', tags.Distinct().Order(StringComparer.Ordinal));
 }

@@ -52,16 +52,16 @@ internal sealed class HealthCommand : ApiCommand
                 }
 
                 var ranked = checks
-                    .OrderByDescending(RankOf)
+                    .OrderByDescending(Rank)
                     .ThenBy(static it => it.ServiceName, StringComparer.Ordinal);
                 _format.WriteUntrusted(
                     context.Output,
                     [
                         ["Status", "Service", "Instance", "Node", "Check", "Output"],
-                        .. ranked.Select(RowOf),
+                        .. ranked.Select(FormatRow),
                     ]
                 );
-                return ExitCodes.OfWorst(checks.Select(static it => it.Status));
+                return ExitCodes.FromWorstStatus(checks.Select(static it => it.Status));
             }
         );
     }
@@ -91,7 +91,7 @@ internal sealed class HealthCommand : ApiCommand
         var result = await client.Health.ServiceAsync(service, [], passingOnly: false, Reading, cancellationToken);
         if (result.Value.Count > 0)
         {
-            return [.. result.Value.Select(WorstOf)];
+            return [.. result.Value.Select(FindWorstCheck)];
         }
 
         // The agent does not tell a client without a token that it has removed results.
@@ -102,9 +102,9 @@ internal sealed class HealthCommand : ApiCommand
         );
     }
 
-    private static HealthCheck WorstOf(CheckServiceNode instance)
+    private static HealthCheck FindWorstCheck(CheckServiceNode instance)
     {
-        var worst = instance.Checks?.MaxBy(RankOf) ?? new HealthCheck { Status = HealthStatus.Passing };
+        var worst = instance.Checks?.MaxBy(Rank) ?? new HealthCheck { Status = HealthStatus.Passing };
         return worst with
         {
             Node = instance.Node?.Name ?? "",
@@ -113,9 +113,9 @@ internal sealed class HealthCommand : ApiCommand
         };
     }
 
-    private static int RankOf(HealthCheck check) => ExitCodes.OfWorst([check.Status]);
+    private static int Rank(HealthCheck check) => ExitCodes.FromWorstStatus([check.Status]);
 
-    private string[] RowOf(HealthCheck check)
+    private string[] FormatRow(HealthCheck check)
     {
         // Maintenance has its reason in the notes.
         var output = check.Output.Length > 0 ? check.Output : check.Notes;

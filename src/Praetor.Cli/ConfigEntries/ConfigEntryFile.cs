@@ -59,7 +59,7 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
 
         try
         {
-            return (new(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson), WarningOf(entry)), "");
+            return (new(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson), FindWarning(entry)), "");
         }
         catch (JsonFormatException unwritable)
         {
@@ -100,7 +100,7 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
             _ => value,
         };
 
-    private static string? WarningOf(ConfigEntry entry) =>
+    private static string? FindWarning(ConfigEntry entry) =>
         entry.Kind switch
         {
             ConfigEntryKinds.Mesh when entry.As<MeshConfig>().AllowEnablingPermissiveMutualTls =>

@@ -48,8 +48,8 @@ internal sealed class ExposeCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var gateway = NameOf(_gateway, "An ingress gateway service must be given via the -ingress-gateway flag.");
-        var service = NameOf(_service, "A service must be given via the -service flag.");
+        var gateway = ParseName(_gateway, "An ingress gateway service must be given via the -ingress-gateway flag.");
+        var service = ParseName(_service, "A service must be given via the -service flag.");
         return _port.Value == 0
             ? throw new CommandException("A port must be provided via the -port flag.")
             : RequestAsync(
@@ -64,7 +64,7 @@ internal sealed class ExposeCommand : ApiCommand
             );
     }
 
-    private static string NameOf(GoFlag<string> flag, string missing) =>
+    private static string ParseName(GoFlag<string> flag, string missing) =>
         flag.Value.Split('/') switch
         {
             [""] => throw new CommandException(missing),

@@ -83,7 +83,7 @@ internal sealed class DebugCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var targets = DebugTargets.Of(_capture.Value, out var unknown);
+        var targets = DebugTargets.Parse(_capture.Value, out var unknown);
         var now = context.Clock.GetUtcNow().ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);
         var directoryPath = _output.IsSet ? Path.TrimEndingDirectorySeparator(_output.Value) : $"consul-debug-{now}";
         if (Validate(arguments, unknown, directoryPath) is { } fault)
@@ -140,9 +140,9 @@ internal sealed class DebugCommand : ApiCommand
             return $"Capture validation failed: output directory already exists: {directory}";
         }
 
-        if (_archive.Value && Path.Exists(HostPath.ResolveIfPossible(ArchiveOf(directory))))
+        if (_archive.Value && Path.Exists(HostPath.ResolveIfPossible(GetArchivePath(directory))))
         {
-            return $"Capture validation failed: output archive already exists: {ArchiveOf(directory)}";
+            return $"Capture validation failed: output archive already exists: {GetArchivePath(directory)}";
         }
 
         return null;
@@ -164,7 +164,7 @@ internal sealed class DebugCommand : ApiCommand
             Report($"     Agent Version: '{version}'");
             Report($"          Interval: '{_interval.Value}'");
             Report($"          Duration: '{_duration.Value}'");
-            Report($"            Output: '{(_archive.Value ? ArchiveOf(directoryPath) : directoryPath)}'");
+            Report($"            Output: '{(_archive.Value ? GetArchivePath(directoryPath) : directoryPath)}'");
             Report($"           Capture: '{string.Join(", ", targets)}'");
             directoryPath = HostPath.ResolveParents(directoryPath);
             Directory.CreateDirectory(directoryPath);
@@ -191,7 +191,7 @@ internal sealed class DebugCommand : ApiCommand
             }
 
             await ArchiveAsync(directoryPath, cancellationToken);
-            Report($"Saved debug archive: {ArchiveOf(directoryPath)}");
+            Report($"Saved debug archive: {GetArchivePath(directoryPath)}");
             return ExitCodes.Success;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -206,7 +206,7 @@ internal sealed class DebugCommand : ApiCommand
         }
     }
 
-    private static string ArchiveOf(string directoryPath) => directoryPath + ".tar.gz";
+    private static string GetArchivePath(string directoryPath) => directoryPath + ".tar.gz";
 
     /// <summary>Writes <c>index.json</c>, which describes the capture.</summary>
     private void WriteIndex(string directoryPath, string version, IReadOnlyList<string> targets)
@@ -230,7 +230,7 @@ internal sealed class DebugCommand : ApiCommand
 
     private static async Task ArchiveAsync(string directoryPath, CancellationToken cancellationToken)
     {
-        await using (var file = new FileStream(ArchiveOf(directoryPath), FileMode.CreateNew))
+        await using (var file = new FileStream(GetArchivePath(directoryPath), FileMode.CreateNew))
         await using (var compressed = new GZipStream(file, CompressionLevel.Optimal))
         {
             await TarFile.CreateFromDirectoryAsync(

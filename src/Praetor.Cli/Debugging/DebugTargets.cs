@@ -11,7 +11,7 @@ internal static class DebugTargets
 
     /// <summary>The targets of the flag <c>-capture</c>; all if it is not given.</summary>
     /// <param name="unknown">The first unknown target; null if there is none.</param>
-    public static IReadOnlyList<string> Of(IReadOnlyList<string> given, out string? unknown)
+    public static IReadOnlyList<string> Parse(IReadOnlyList<string> given, out string? unknown)
     {
         // "cluster" is the old name of "members".
         var names = given.Select(static name => name == "cluster" ? "members" : name).Distinct().ToList();

@@ -91,7 +91,7 @@ internal sealed class StatusCommand : ApiCommand
                     Write(context.Output, status);
                 }
 
-                return ExitCodes.OfWorst(ProblemsOf(status).Select(static it => it.Severity));
+                return ExitCodes.FromWorstStatus(ListProblems(status).Select(static it => it.Severity));
             }
         );
     }
@@ -123,7 +123,7 @@ internal sealed class StatusCommand : ApiCommand
         return ExitCodes.Success;
     }
 
-    private static IEnumerable<Finding> ProblemsOf(ClusterStatus status) =>
+    private static IEnumerable<Finding> ListProblems(ClusterStatus status) =>
         (status.Findings ?? []).Where(static it => it.Severity != Finding.Note);
 
     private static async Task<ClusterStatus> ExamineAsync(
@@ -159,7 +159,7 @@ internal sealed class StatusCommand : ApiCommand
     private void Write(CommandOutput output, ClusterStatus status)
     {
         var agents = status.Agents ?? [];
-        if (!ProblemsOf(status).Any())
+        if (!ListProblems(status).Any())
         {
             output.WriteLine(
                 Invariant(
@@ -174,7 +174,7 @@ internal sealed class StatusCommand : ApiCommand
             output,
             [
                 ["Node", "Address", "Role", "Version", "Clock", "Disk Free", "Certificate Ends"],
-                .. agents.Select(RowOf),
+                .. agents.Select(FormatRow),
             ]
         );
         var backup = agents.Max(static it => it is { Server: true, ReportError: "" } ? it.Report?.LastBackup : null);
@@ -208,7 +208,7 @@ internal sealed class StatusCommand : ApiCommand
             { } taken => TimeText.Format(taken),
         };
 
-    private static string[] RowOf(AgentStatus agent) =>
+    private static string[] FormatRow(AgentStatus agent) =>
         [
             agent.Node,
             agent.Address,

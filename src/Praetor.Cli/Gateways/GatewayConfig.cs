@@ -32,7 +32,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
         ConfigEntryKinds.TerminatingGateway,
     ];
 
-    public static string PolicyNameOf(string gateway) => $"praetor-mesh-gateway-{gateway}";
+    public static string FormatPolicyName(string gateway) => $"praetor-mesh-gateway-{gateway}";
 
     /// <summary>Creates the configuration, or verifies that the existing configuration fits the flags.</summary>
     public async Task EnsureAsync(NewGateway gateway, Rollback rollback, CancellationToken cancellationToken)
@@ -86,7 +86,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
 
         var replaced = certificate.PutInto(entry.DeepClone());
         return !JsonNode.DeepEquals(entry, replaced)
-            && await client.ConfigEntries.WriteAsync(BytesOf(replaced), index: null, cancellationToken);
+            && await client.ConfigEntries.WriteAsync(EncodeJson(replaced), index: null, cancellationToken);
     }
 
     /// <summary>Deletes the configuration, unless the gateway still has an instance.</summary>
@@ -157,7 +157,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
 
         var policy = new AclPolicy
         {
-            Name = PolicyNameOf(name),
+            Name = FormatPolicyName(name),
             Description = PolicyDescription,
             Rules = MeshRules,
         };
@@ -168,7 +168,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
     }
 
     private Task<AclPolicy?> FindPolicyAsync(CancellationToken cancellationToken) =>
-        client.Acl.Policies.FindByNameAsync(PolicyNameOf(name), new(), cancellationToken);
+        client.Acl.Policies.FindByNameAsync(FormatPolicyName(name), new(), cancellationToken);
 
     /// <summary>The instance's check and token follow from the flags. The routes may have been edited since.</summary>
     private async Task VerifyAsync(NewGateway gateway, JsonNode existing, CancellationToken cancellationToken)
@@ -287,7 +287,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
         if (
             exists
             || !await client
-                .ConfigEntries.WriteAsync(BytesOf(entry), index: 0, CancellationToken.None)
+                .ConfigEntries.WriteAsync(EncodeJson(entry), index: 0, CancellationToken.None)
                 .OrFailAsync($"Error writing the config entry {kind}/{name}")
         )
         {
@@ -312,5 +312,5 @@ internal sealed class GatewayConfig(ApiClient client, string name)
     private static JsonArray References(IEnumerable<string> names) =>
         new([.. names.Select(static it => new JsonObject { ["Name"] = it })]);
 
-    private static byte[] BytesOf(JsonNode entry) => Encoding.UTF8.GetBytes(entry.ToJsonString());
+    private static byte[] EncodeJson(JsonNode entry) => Encoding.UTF8.GetBytes(entry.ToJsonString());
 }

@@ -33,7 +33,7 @@ internal sealed record HostSystem
         new()
         {
             IsPrivileged = Environment.IsPrivilegedProcess,
-            RunAsync = command => ProgramRun.OfAsync(context, command, "", CancellationToken.None),
+            RunAsync = command => ProgramRun.RunAsync(context, command, "", CancellationToken.None),
             SyncFile = context.SyncFile,
             Clock = context.Clock,
         };
@@ -50,9 +50,9 @@ internal sealed record HostSystem
 
     public bool Exists(string path) => Path.Exists(Root + path);
 
-    public bool IsLink(string path) => LinkTargetOf(path) is not null;
+    public bool IsLink(string path) => ReadLinkTarget(path) is not null;
 
-    public string? LinkTargetOf(string path) => new FileInfo(Root + path).LinkTarget;
+    public string? ReadLinkTarget(string path) => new FileInfo(Root + path).LinkTarget;
 
     /// <summary>Null if the file does not exist.</summary>
     public string? Read(string path) => File.Exists(Root + path) ? HostFile.ReadAllText(Root + path) : null;

@@ -70,7 +70,7 @@ internal sealed class IntentionCreateCommand : ApiCommand
 
         foreach (var intention in intentions)
         {
-            var failure = $"Error creating intention {GoQuote.Quote(IntentionText.Of(intention))}";
+            var failure = $"Error creating intention {GoQuote.Quote(IntentionText.Format(intention))}";
             if (
                 await RequestAsync(
                     context,
@@ -172,7 +172,7 @@ internal sealed class IntentionCreateCommand : ApiCommand
         else
         {
             await CreateAsync(client, intention, cancellationToken);
-            context.Output.WriteLine($"Created: {IntentionText.Of(intention)}");
+            context.Output.WriteLine($"Created: {IntentionText.Format(intention)}");
         }
 
         return ExitCodes.Success;

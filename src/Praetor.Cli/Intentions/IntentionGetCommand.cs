@@ -55,13 +55,13 @@ internal sealed class IntentionGetCommand : ApiCommand
                     context.Output.Write(
                         _format.IsJson
                             ? Encoding.UTF8.GetString(GoJson.Encode(found, GoJson.Pretty)) + "\n"
-                            : TextOf(found)
+                            : FormatIntention(found)
                     );
                     return ExitCodes.Success;
                 }
             );
 
-    private static string TextOf(Intention intention)
+    private static string FormatIntention(Intention intention)
     {
         var created = intention
             .CreatedAt.ToDateTimeOffset()
@@ -83,8 +83,8 @@ internal sealed class IntentionGetCommand : ApiCommand
             .Meta?.OrderBy(static it => it.Key, StringComparer.Ordinal)
             .Select(static it => new[] { $"Meta[{it.Key}]:", it.Value });
         var table = Columns.Format([
-            ["Source:", IntentionText.SourceOf(intention)],
-            ["Destination:", IntentionText.DestinationOf(intention)],
+            ["Source:", IntentionText.FormatSource(intention)],
+            ["Destination:", IntentionText.FormatDestination(intention)],
             .. optional.Where(static row => row[1].Length > 0),
             .. meta ?? [],
             .. creation,

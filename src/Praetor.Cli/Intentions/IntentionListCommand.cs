@@ -44,19 +44,19 @@ internal sealed class IntentionListCommand : ApiCommand
                     context.Output,
                     [
                         ["ID", "Source", "Action", "Destination", "Precedence"],
-                        .. intentions.Select(RowOf),
+                        .. intentions.Select(FormatRow),
                     ]
                 );
                 return intentions.Count == 0 ? ExitCodes.Nothing : ExitCodes.Success;
             }
         );
 
-    private static string[] RowOf(Intention it) =>
+    private static string[] FormatRow(Intention it) =>
         [
             it.ID,
-            IntentionText.SourceOf(it),
+            IntentionText.FormatSource(it),
             it.Action,
-            IntentionText.DestinationOf(it),
+            IntentionText.FormatDestination(it),
             it.Precedence.ToString(CultureInfo.InvariantCulture),
         ];
 }

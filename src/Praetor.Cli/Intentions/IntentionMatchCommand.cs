@@ -57,7 +57,7 @@ internal sealed class IntentionMatchCommand : ApiCommand
                     var intention in (await client.Intentions.MatchAsync(by, name, Reading, cancellationToken)).Value
                 )
                 {
-                    context.Output.WriteLine(IntentionText.Of(intention));
+                    context.Output.WriteLine(IntentionText.Format(intention));
                 }
 
                 return ExitCodes.Success;

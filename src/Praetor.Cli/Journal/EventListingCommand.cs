@@ -59,22 +59,22 @@ internal abstract class EventListingCommand : ApiCommand
                     context.Output,
                     [
                         ["Index", "Time", "Kind", "Name", "Node", "Event", "By", "Detail"],
-                        .. (page.Events ?? []).Select(RowOf),
+                        .. (page.Events ?? []).Select(FormatRow),
                     ]
                 );
                 context.Error.WriteLine(
                     page.Next.Length > 0
                         ? $"For older events, add -before={page.Next}"
-                        : $"This history is complete since {TextOf(page.KnownSince)}."
+                        : $"This history is complete since {FormatTime(page.KnownSince)}."
                 );
                 return ExitCodes.Success;
             }
         );
 
-    private static string[] RowOf(JournalEvent it) =>
+    private static string[] FormatRow(JournalEvent it) =>
         [
             it.Index.ToString(CultureInfo.InvariantCulture),
-            TextOf(it.Time),
+            FormatTime(it.Time),
             it.Kind,
             it.Name.ToString(),
             it.Node,
@@ -83,5 +83,5 @@ internal abstract class EventListingCommand : ApiCommand
             it is { Kind: JournalKinds.Key, HasValues: true } ? "values kept" : it.Detail,
         ];
 
-    private static string TextOf(GoTime time) => new GoTime(time.Seconds, 0, GoTime.Utc).ToString();
+    private static string FormatTime(GoTime time) => new GoTime(time.Seconds, 0, GoTime.Utc).ToString();
 }

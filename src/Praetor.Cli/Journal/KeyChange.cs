@@ -9,7 +9,7 @@ namespace Praetor.Cli.Journal;
 /// <summary>Finds the change of a key that a command line names. Throws <see cref="CommandException"/>.</summary>
 internal static class KeyChange
 {
-    public static string KeyOf(IReadOnlyList<string> arguments, bool mayBeEmpty = false) =>
+    public static string ParseKey(IReadOnlyList<string> arguments, bool mayBeEmpty = false) =>
         arguments.Count > 1 ? throw new CommandException($"Too many arguments (expected 1, got {arguments.Count})")
         : arguments is [var given] && KvText.WithoutSlash(given) is var key && (mayBeEmpty || key.Length > 0) ? key
         : throw new CommandException("Error! Missing KEY argument");

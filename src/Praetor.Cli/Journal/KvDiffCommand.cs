@@ -42,14 +42,14 @@ internal sealed class KvDiffCommand : ApiCommand
             {
                 var change = await KeyChange.FindAsync(
                     client,
-                    KeyChange.KeyOf(arguments),
+                    KeyChange.ParseKey(arguments),
                     _index.Value,
                     Reading,
                     cancellationToken
                 );
                 var (before, after) = (change.Before?.Flags ?? 0, change.After?.Flags ?? 0);
                 context.Output.Write(before == after ? "" : $"Flags: {before} -> {after}\n");
-                foreach (var line in DiffOf(change).TrimEnd('\r', '\n').Split(Environment.NewLine))
+                foreach (var line in FormatDiff(change).TrimEnd('\r', '\n').Split(Environment.NewLine))
                 {
                     context.Output.WriteLine(string.Join('\t', line.Split('\t').Select(Columns.Printable)));
                 }
@@ -58,7 +58,7 @@ internal sealed class KvDiffCommand : ApiCommand
             }
         );
 
-    private static string DiffOf(JournalEvent change)
+    private static string FormatDiff(JournalEvent change)
     {
         var (before, after) = (change.Before?.Value ?? [], change.After?.Value ?? []);
         if (before.AsSpan().SequenceEqual(after))

@@ -38,7 +38,7 @@ internal sealed class KvHistoryCommand : EventListingCommand
         CancellationToken cancellationToken
     )
     {
-        var key = KeyChange.KeyOf(arguments, mayBeEmpty: _recurse.Value);
+        var key = KeyChange.ParseKey(arguments, mayBeEmpty: _recurse.Value);
         if (!_purge.Value)
         {
             var keys = new JournalRequest { Kinds = [JournalKinds.Key] };

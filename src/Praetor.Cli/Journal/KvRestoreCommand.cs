@@ -38,7 +38,7 @@ internal sealed class KvRestoreCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var key = KeyChange.KeyOf(arguments);
+        var key = KeyChange.ParseKey(arguments);
         return RequestAsync(
             context,
             $"Error! Did not restore {key}",

@@ -31,8 +31,8 @@ internal sealed class BrowserLogin(CommandContext context, string address)
             RedirectUri = $"http://{address}{RedirectListener.Path}",
             ClientNonce = RandomNumberGenerator.GetHexString(32),
         };
-        using var listener = new RedirectListener(WebUrlOf(request.RedirectUri), context.Clock);
-        var page = WebUrlOf(await agent.BeginOidcAsync(request, cancellationToken));
+        using var listener = new RedirectListener(ParseWebUrl(request.RedirectUri), context.Clock);
+        var page = ParseWebUrl(await agent.BeginOidcAsync(request, cancellationToken));
         Open(page.AbsoluteUri);
 
         var state = RedirectListener.Parameter(page.Query, "state");
@@ -57,7 +57,7 @@ internal sealed class BrowserLogin(CommandContext context, string address)
     }
 
     // The desktop would open any other scheme with a program other than the browser.
-    private static Uri WebUrlOf(string text) =>
+    private static Uri ParseWebUrl(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
             ? url
             : throw new ApiException($"not an HTTP or HTTPS URL: {text}");

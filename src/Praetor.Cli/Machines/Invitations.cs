@@ -42,11 +42,11 @@ public sealed class Invitations(ApiClient client, string caCertificates)
             Datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter,
             // .NET takes the UUID's 122 random bits from the system's cryptographic generator.
             Secret = Guid.NewGuid().ToString(),
-            Pin = JoinToken.PinOf(string.Concat(trust.Pems)),
+            Pin = JoinToken.ComputePin(string.Concat(trust.Pems)),
             Servers = await client.Status.PeersAsync(cancellationToken),
         };
         await client.Acl.Tokens.CreateAsync(
-            MachineTokens.OfJoin(token.Secret, isForServers, lifetime, count),
+            MachineTokens.CreateJoinToken(token.Secret, isForServers, lifetime, count),
             cancellationToken
         );
         return token;

@@ -63,7 +63,7 @@ internal sealed class StateHashCommand : ApiCommand
         if (responses[true].DistinctBy(it => it.Hash).Count() > 1)
         {
             context.Error.WriteLine("The servers do not all have the same state");
-            foreach (var difference in DifferencesOf(servers))
+            foreach (var difference in ListDifferences(servers))
             {
                 context.Error.WriteLine(Columns.Printable(difference));
             }
@@ -84,7 +84,7 @@ internal sealed class StateHashCommand : ApiCommand
         return ExitCodes.FailedRemotely;
     }
 
-    private static IEnumerable<string> DifferencesOf(IReadOnlyList<ServerState> servers) =>
+    private static IEnumerable<string> ListDifferences(IReadOnlyList<ServerState> servers) =>
         from server in servers
         from hash in server.Tables?.AsEnumerable() ?? []
         group (server.Node, Hash: hash.Value) by hash.Key into table

@@ -20,7 +20,7 @@ internal static class TabbedText
             for (var column = 0; column < rows[row].Count; column++)
             {
                 var cell = rows[row][column];
-                text.Append(column < rows[row].Count - 1 ? cell.PadRight(WidthOf(rows, row, column)) : cell);
+                text.Append(column < rows[row].Count - 1 ? cell.PadRight(MeasureWidth(rows, row, column)) : cell);
             }
 
             text.Append('\n');
@@ -30,7 +30,7 @@ internal static class TabbedText
     }
 
     /// <summary>The width of a column, which ends at a row that does not have it.</summary>
-    private static int WidthOf(IReadOnlyList<IReadOnlyList<string>> rows, int row, int column)
+    private static int MeasureWidth(IReadOnlyList<IReadOnlyList<string>> rows, int row, int column)
     {
         bool Has(int at) => at >= 0 && at < rows.Count && rows[at].Count > column + 1;
         var (first, last) = (row, row);

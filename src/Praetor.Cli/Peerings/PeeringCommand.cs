@@ -65,5 +65,5 @@ internal abstract class PeeringCommand() : ApiCommand(HttpFlagKinds.Server | Htt
     protected GoFlag<IReadOnlyDictionary<string, string>> AddMeta() =>
         Flags.AddMap("meta", "Metadata of the peering, as key=value. May be given several times.");
 
-    protected static string TextOf(byte[] json) => Encoding.UTF8.GetString(json);
+    protected static string DecodeUtf8(byte[] json) => Encoding.UTF8.GetString(json);
 }

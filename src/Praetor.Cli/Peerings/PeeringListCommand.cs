@@ -23,8 +23,8 @@ internal sealed class PeeringListCommand : PeeringCommand
     protected override async Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken)
     {
         var peerings = await client.Peerings.ListAsync(Reading, cancellationToken);
-        return WritesJson ? TextOf(GoJson.EncodeList(peerings, GoJson.Compact))
+        return WritesJson ? DecodeUtf8(GoJson.EncodeList(peerings, GoJson.Compact))
             : peerings.Count == 0 ? "There are no peering connections."
-            : PeeringText.TableOf(peerings);
+            : PeeringText.FormatTable(peerings);
     }
 }

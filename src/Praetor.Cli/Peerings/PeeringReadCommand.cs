@@ -33,6 +33,6 @@ internal sealed class PeeringReadCommand : PeeringCommand
         var peering =
             await client.Peerings.ReadAsync(_name.Value, Reading, cancellationToken)
             ?? throw new CommandException($"No peering with name {_name.Value} found.");
-        return WritesJson ? TextOf(GoJson.Encode(peering, GoJson.Compact)) : PeeringText.Of(peering);
+        return WritesJson ? DecodeUtf8(GoJson.Encode(peering, GoJson.Compact)) : PeeringText.Format(peering);
     }
 }

@@ -8,14 +8,14 @@ namespace Praetor.Cli.Peerings;
 /// <summary>Peerings as the commands print them, without the last line end.</summary>
 internal static class PeeringText
 {
-    public static string TableOf(IEnumerable<PeeringDetails> peerings) =>
+    public static string FormatTable(IEnumerable<PeeringDetails> peerings) =>
         Columns.Format([
             ["Name", "State", "Imported Svcs", "Exported Svcs", "Meta"],
-            .. peerings.Select(RowOf),
+            .. peerings.Select(FormatRow),
         ])[..^1];
 
     /// <summary>Consul's output, with two additional lines if the stream is failing.</summary>
-    public static string Of(PeeringDetails peering)
+    public static string Format(PeeringDetails peering)
     {
         var status = peering.StreamStatus;
         string?[] lines =
@@ -26,7 +26,7 @@ internal static class PeeringText
             status.FailingSince is null ? null : $"Failing Since: {FormatTime(status.FailingSince)}",
             status.Failure.Length == 0 ? null : $"Failure:      {Columns.Printable(status.Failure)}",
             peering.DeletedAt is null ? null : $"DeletedAt:    {FormatTime(peering.DeletedAt)}",
-            peering.Meta is { Count: > 0 } ? $"Meta:{Indented(PairsOf(peering))}" : null,
+            peering.Meta is { Count: > 0 } ? $"Meta:{Indented(FormatMeta(peering))}" : null,
             "",
             $"Peer ID:               {peering.PeerID}",
             $"Peer Server Name:      {peering.PeerServerName}",
@@ -46,16 +46,16 @@ internal static class PeeringText
         return string.Join('\n', lines.OfType<string>());
     }
 
-    private static string[] RowOf(PeeringDetails it) =>
+    private static string[] FormatRow(PeeringDetails it) =>
         [
             it.Name,
             it.State,
             FormatCount(it.StreamStatus.ImportedServices),
             FormatCount(it.StreamStatus.ExportedServices),
-            string.Join(',', PairsOf(it)),
+            string.Join(',', FormatMeta(it)),
         ];
 
-    private static IEnumerable<string> PairsOf(PeeringDetails peering) =>
+    private static IEnumerable<string> FormatMeta(PeeringDetails peering) =>
         peering.Meta?.Select(static pair => $"{pair.Key}={pair.Value}") ?? [];
 
     private static string Indented(IEnumerable<string> lines) =>

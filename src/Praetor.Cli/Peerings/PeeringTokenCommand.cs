@@ -50,6 +50,6 @@ internal sealed class PeeringTokenCommand : PeeringCommand
             ],
         };
         var reply = await client.Peerings.GenerateTokenAsync(parameters, cancellationToken);
-        return WritesJson ? TextOf(GoJson.Encode(reply, GoJson.Compact)) : reply.PeeringToken;
+        return WritesJson ? DecodeUtf8(GoJson.Encode(reply, GoJson.Compact)) : reply.PeeringToken;
     }
 }

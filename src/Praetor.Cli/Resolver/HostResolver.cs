@@ -124,7 +124,7 @@ internal sealed class HostResolver(HostSystem host)
         var before = host.Read(ResolvConf);
         var original = WithoutOwnLines(before ?? "");
         var report = $"Wrote {DnsmasqFile}, and restarted {Dnsmasq}.";
-        if (FirstNameServerOf(original) is "127.0.0.1" or "::1")
+        if (FindFirstNameServer(original) is "127.0.0.1" or "::1")
         {
             // This dnsmasq is already in use, perhaps also by other hosts, so its addresses must stay.
             await ReplaceAsync(Dnsmasq, DnsmasqFile, forwarding, rollback);
@@ -157,7 +157,7 @@ internal sealed class HostResolver(HostSystem host)
         return $"{report} It listens on 127.0.0.1, which is now the first name server in {ResolvConf}.";
     }
 
-    private static string? FirstNameServerOf(string resolvConf) =>
+    private static string? FindFirstNameServer(string resolvConf) =>
         resolvConf
             .Split('\n')
             .Select(static line => line.Split([' ', '\t', '\r'], StringSplitOptions.RemoveEmptyEntries))

@@ -34,7 +34,7 @@ public abstract class Command : ICommand
     protected virtual bool LocksHost => false;
 
     /// <inheritdoc/>
-    public string Help => CommandHelp.Of(Usage, Description, OwnFlags, Flags.Flags.Where(IsShared));
+    public string Help => CommandHelp.Format(Usage, Description, OwnFlags, Flags.Flags.Where(IsShared));
 
     /// <inheritdoc/>
     public IEnumerable<string> FlagNames => Flags.Flags.Select(static flag => flag.Name);

@@ -53,7 +53,7 @@ public sealed class CommandContext
     public required Func<AwsLoginOptions, CancellationToken, Task<string>> CreateAwsBearerToken { get; init; }
 
     /// <summary>Opens the backup store for a directory or a bucket.</summary>
-    public required Func<BackupPlace, IBackupStore> BackupStoreOf { get; init; }
+    public required Func<BackupPlace, IBackupStore> CreateBackupStore { get; init; }
 
     /// <summary>
     /// Waits until no other repeatable command of this user runs on this host, and excludes those commands until the

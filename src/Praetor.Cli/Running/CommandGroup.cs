@@ -9,7 +9,7 @@ internal sealed class CommandGroup(string name, string description, Func<Command
     /// <inheritdoc/>
     public string Help =>
         $"Usage: praetor {name} <subcommand> [options] [args]\n\n{CommandHelp.Indent(description)}\n\n"
-        + $"Subcommands:\n{CommandList.Of(table().Below(name), name.Length + 1)}";
+        + $"Subcommands:\n{CommandList.Format(table().Below(name), name.Length + 1)}";
 
     /// <inheritdoc/>
     public IEnumerable<string> FlagNames => [];

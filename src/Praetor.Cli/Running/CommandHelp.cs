@@ -15,7 +15,7 @@ public static class CommandHelp
     /// <param name="description">Wrapped sentences, followed by the examples, which are indented by four.</param>
     /// <param name="ownFlags">The flags that the command does not share with others.</param>
     /// <param name="httpFlags">The flags that select the agent and the credentials.</param>
-    public static string Of(
+    public static string Format(
         string usage,
         string description,
         IEnumerable<GoFlag> ownFlags,

@@ -7,7 +7,7 @@ internal static class CommandList
 {
     /// <summary>One line per command, with the synopses aligned.</summary>
     /// <param name="skip">The length of the group's prefix, which is omitted from the names.</param>
-    public static string Of(IEnumerable<CommandEntry> entries, int skip)
+    public static string Format(IEnumerable<CommandEntry> entries, int skip)
     {
         var list = entries.ToList();
         var width = list.Select(entry => entry.Name.Length - skip).DefaultIfEmpty().Max();

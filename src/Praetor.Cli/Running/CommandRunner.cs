@@ -103,7 +103,7 @@ public sealed class CommandRunner(CommandTable table)
     {
         var point = context.Environment(CommandCompletion.PointVariable);
         var length = int.TryParse(point, CultureInfo.InvariantCulture, out var given) ? given : line.Length;
-        foreach (var word in CommandCompletion.Of(table, line[..Math.Clamp(length, 0, line.Length)]))
+        foreach (var word in CommandCompletion.Complete(table, line[..Math.Clamp(length, 0, line.Length)]))
         {
             context.Output.WriteLine(word);
         }
@@ -113,7 +113,7 @@ public sealed class CommandRunner(CommandTable table)
 
     private string Overview() =>
         "Usage: praetor [--version] [--help] <command> [<args>]\n\nAvailable commands are:\n"
-        + CommandList.Of(table.Below(""), 0)
+        + CommandList.Format(table.Below(""), 0)
         + "\n";
 
     private static bool IsHelp(string argument) => argument is "-h" or "-help" or "--help";

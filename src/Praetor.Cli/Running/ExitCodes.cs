@@ -23,7 +23,7 @@ public static class ExitCodes
     public const int UnknownCommand = 127;
 
     /// <summary>For the statuses of checks or findings: 0 if all pass, 3 if one is critical, and otherwise 2.</summary>
-    internal static int OfWorst(IEnumerable<string> statuses) =>
+    internal static int FromWorstStatus(IEnumerable<string> statuses) =>
         statuses
             .Select(static it =>
                 it == HealthStatus.Passing ? Success

@@ -13,7 +13,7 @@ internal sealed record ProgramRun(string Output, string? Fault)
 
     /// <param name="command">The program, which is looked for in PATH, and its arguments.</param>
     /// <param name="input">Its standard input.</param>
-    public static async Task<ProgramRun> OfAsync(
+    public static async Task<ProgramRun> RunAsync(
         CommandContext context,
         IReadOnlyList<string> command,
         string input,

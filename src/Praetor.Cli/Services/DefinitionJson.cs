@@ -19,12 +19,12 @@ internal static class DefinitionJson
     private static readonly string[] OwnNames = ["META", "HEADER", "CONFIG", "TAGGEDADDRESSES", "ARGUMENTS"];
 
     /// <summary>The JSON of one definition.</summary>
-    public static byte[] Of(ObjectNode definition)
+    public static byte[] Encode(ObjectNode definition)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, GoJson.Compact))
         {
-            WriteObject(writer, DefinitionMembers.Of("SERVICE", definition), keepsNames: false);
+            WriteObject(writer, DefinitionMembers.Convert("SERVICE", definition), keepsNames: false);
         }
 
         return buffer.WrittenSpan.ToArray();
@@ -58,7 +58,7 @@ internal static class DefinitionJson
                 // The user chooses the names of tagged addresses, but not the names of their fields.
                 WriteObject(
                     writer,
-                    isWithinOwnNames ? single.Entries : DefinitionMembers.Of(name, single),
+                    isWithinOwnNames ? single.Entries : DefinitionMembers.Convert(name, single),
                     OwnNames.Contains(name) || (isWithinOwnNames && name != "TAGGEDADDRESSES")
                 );
                 break;

@@ -9,10 +9,10 @@ internal static class DefinitionMembers
 {
     /// <summary>The members of an object of a definition, as the API wants them.</summary>
     /// <param name="name">The name of the object, in upper case and without underscores.</param>
-    public static IEnumerable<ObjectEntry> Of(string name, ObjectNode node) =>
+    public static IEnumerable<ObjectEntry> Convert(string name, ObjectNode node) =>
         name switch
         {
-            "SERVICE" or "SIDECARSERVICE" => OfService(node),
+            "SERVICE" or "SIDECARSERVICE" => ConvertService(node),
             // The checks of a service are registered with the token of the service.
             "CHECK" or "CHECKS" => node
                 .Entries.Where(static entry => !IsNamed(entry, "token"))
@@ -25,20 +25,20 @@ internal static class DefinitionMembers
     /// Moves all checks into <c>checks</c> to preserve their numbering. A file may have several checks under either
     /// key, and numbers <c>checks</c> first. The API accepts only one under <c>check</c>, and numbers it first.
     /// </summary>
-    private static IEnumerable<ObjectEntry> OfService(ObjectNode service)
+    private static IEnumerable<ObjectEntry> ConvertService(ObjectNode service)
     {
-        if (ItemsOf(service.Find("check")).Count <= 1 && service.Find("checks") is null)
+        if (ListItems(service.Find("check")).Count <= 1 && service.Find("checks") is null)
         {
             return service.Entries;
         }
 
         var byIsCheck = service.Entries.ToLookup(static entry => IsNamed(entry, "check") || IsNamed(entry, "checks"));
         var inOrder = byIsCheck[true].OrderBy(static entry => IsNamed(entry, "check"));
-        var checks = new ListNode(default, [.. inOrder.SelectMany(static entry => ItemsOf(entry.Value))]);
+        var checks = new ListNode(default, [.. inOrder.SelectMany(static entry => ListItems(entry.Value))]);
         return [.. byIsCheck[false], new("checks", default, checks)];
     }
 
-    private static IReadOnlyList<ValueNode> ItemsOf(ValueNode? node) =>
+    private static IReadOnlyList<ValueNode> ListItems(ValueNode? node) =>
         node switch
         {
             null or NullNode => [],

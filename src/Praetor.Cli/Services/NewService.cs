@@ -61,7 +61,7 @@ internal sealed record NewService : INewInstance
     /// Reads a registered service back, without its check. The agent has merged config entries into the sidecar, so a
     /// copy of the whole sidecar would override their later changes. The upstreams that they add have no port.
     /// </summary>
-    public static NewService Of(AgentService service, AgentServiceProxy? sidecar) =>
+    public static NewService FromRegistered(AgentService service, AgentServiceProxy? sidecar) =>
         new()
         {
             Name = service.Service,
@@ -132,7 +132,7 @@ internal sealed record NewService : INewInstance
 
     public Differences CompareWith(RegisteredInstance existing)
     {
-        var before = Of(existing.Service, existing.Sidecar);
+        var before = FromRegistered(existing.Service, existing.Sidecar);
         var check = existing.Check is { Notes: "" } ? "unknown" : existing.Check?.Notes;
         return new Differences()
             .Compare("the name", before.Name, Name)
@@ -147,7 +147,7 @@ internal sealed record NewService : INewInstance
         IsInMesh ? [$"  Sidecar:   {unit} is listening", .. Upstreams.Select(DescribeUpstream)] : [];
 
     public string DescribeUpstream(Upstream upstream) =>
-        $"  Upstream:  {upstream.Service} at 127.0.0.1:{upstream.Port}. To allow the calls, run `praetor intention create {ShellWord.OfArguments(Name, upstream.Service)}`.";
+        $"  Upstream:  {upstream.Service} at 127.0.0.1:{upstream.Port}. To allow the calls, run `praetor intention create {ShellWord.QuoteArguments(Name, upstream.Service)}`.";
 
     // The keys belong to Consul's API, and must not follow the names of these properties.
 #pragma warning disable CA1507
@@ -177,7 +177,7 @@ internal sealed record NewService : INewInstance
 
         if (IsInMesh)
         {
-            var proxy = new JsonObject { ["Upstreams"] = new JsonArray([.. Upstreams.Select(JsonOf)]) };
+            var proxy = new JsonObject { ["Upstreams"] = new JsonArray([.. Upstreams.Select(ToUpstreamJson)]) };
             var sidecar = new JsonObject { ["Proxy"] = proxy, ["Weights"] = WeightsJson() };
             definition["Connect"] = new JsonObject { ["SidecarService"] = sidecar };
         }
@@ -193,7 +193,7 @@ internal sealed record NewService : INewInstance
     private JsonObject? WeightsJson() =>
         Weights is { } it ? new() { ["Passing"] = it.Passing, ["Warning"] = it.Warning } : null;
 
-    private static JsonNode JsonOf(Upstream upstream) =>
+    private static JsonNode ToUpstreamJson(Upstream upstream) =>
         new JsonObject { ["DestinationName"] = upstream.Service, ["LocalBindPort"] = upstream.Port };
 
     public Uri? CheckUrl() =>
@@ -223,7 +223,7 @@ internal sealed record NewService : INewInstance
     internal sealed record Upstream(string Service, int Port)
     {
         /// <exception cref="CommandException">The text does not have the form <c>NAME:PORT</c>.</exception>
-        public static Upstream Of(string text) =>
+        public static Upstream Parse(string text) =>
             text.Split(':') is [{ Length: > 0 } name, var digits]
             && ushort.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var port)
                 ? new Upstream(name, port)

@@ -36,8 +36,8 @@ internal sealed class ProxyUpgrade(HostSystem host, string executable)
         foreach (var unit in rows.Select(static it => it.Split(' ')[0]))
         {
             // Linux appends " (deleted)" to the link when the executable has been replaced.
-            var old = await MainProcessOfAsync(unit);
-            if (host.LinkTargetOf($"/proc/{old}/exe") != executable)
+            var old = await ReadMainPidAsync(unit);
+            if (host.ReadLinkTarget($"/proc/{old}/exe") != executable)
             {
                 report(await UpgradeAsync(unit, old, cancellationToken));
                 outcome = CommandOutcome.Changed();
@@ -56,9 +56,9 @@ internal sealed class ProxyUpgrade(HostSystem host, string executable)
                 $"The new process of {unit} has not become ready. To see why, run `journalctl -u {unit}`. Then run this command again."
             );
 
-        async Task<bool> IsReplacedAsync() => await MainProcessOfAsync(unit) is not "0" and var now && now != old;
+        async Task<bool> IsReplacedAsync() => await ReadMainPidAsync(unit) is not "0" and var now && now != old;
     }
 
-    private async Task<string> MainProcessOfAsync(string unit) =>
+    private async Task<string> ReadMainPidAsync(string unit) =>
         (await host.SystemctlAsync("show", "--value", "--property=MainPID", unit)).Trim();
 }

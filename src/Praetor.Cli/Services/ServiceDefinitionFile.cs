@@ -50,7 +50,7 @@ internal static class ServiceDefinitionFile
         };
 
     private static NamedDefinition Definition(ObjectNode node) =>
-        new(TextOf(node, "name"), TextOf(node, "id"), DefinitionJson.Of(node));
+        new(ReadText(node, "name"), ReadText(node, "id"), DefinitionJson.Encode(node));
 
-    private static string TextOf(ObjectNode node, string key) => node.Find(key) is TextNode text ? text.Text : "";
+    private static string ReadText(ObjectNode node, string key) => node.Find(key) is TextNode text ? text.Text : "";
 }

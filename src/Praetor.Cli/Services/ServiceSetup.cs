@@ -125,7 +125,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         // The requests that change something are not cancelled, or they could take effect after their undo.
         var secret = found is { SuppliedToken: null, Accessor.Length: > 0 }
             ? await CreateTokenAsync(service, found, rollback)
-            : ExistingSecretOf(service, found);
+            : FindExistingSecret(service, found);
         rollback.Add(DeregisterIfPresentAsync);
         await client
             .Agent.RegisterServiceAsync(service.Definition(secret), CancellationToken.None)
@@ -150,7 +150,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         }
 
         var check = (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault($"service:{id}");
-        return CommandOutcome.Changed(ReportOf(service, found, check));
+        return CommandOutcome.Changed(FormatReport(service, found, check));
     }
 
     /// <summary>Registers a service again. Its checks keep their results, and its sidecar keeps running.</summary>
@@ -163,7 +163,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         var registration =
             found.Registration ?? throw new CommandException($"There is no service {id} on {found.Node}.");
         var existing = await ReadInstanceAsync(registration, cancellationToken);
-        var before = NewService.Of(registration, existing.Sidecar);
+        var before = NewService.FromRegistered(registration, existing.Sidecar);
         var service = change.ApplyTo(before);
 
         // Without -check, the check stays. Credentials in -check cannot be compared, and may be new.
@@ -181,7 +181,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         // The token file is empty if the service was added before ACLs were enabled.
         var secret = host.Read(_proxy.TokenFile)?.Trim() is { Length: > 0 } stored
             ? stored
-            : ExistingSecretOf(service, found);
+            : FindExistingSecret(service, found);
         await client.Agent.RegisterServiceAsync(service.Definition(secret), cancellationToken);
         List<string> lines =
         [
@@ -209,7 +209,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         var differences = wanted
             .CompareWith(existing)
             .AddIf(hasProxy && !await _proxy.IsEnabledAsync(), $"{_proxy.Name} is not enabled")
-            .AddIf(existing.HasOtherToken(ExistingSecretOf(wanted, found)), "it uses another ACL token");
+            .AddIf(existing.HasOtherToken(FindExistingSecret(wanted, found)), "it uses another ACL token");
         CompareFiles?.Invoke(differences);
         differences.RequireNone(
             $"{id} already exists on {found.Node}",
@@ -278,7 +278,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     }
 
     /// <summary>The secret that the agent and the proxy keep; empty without ACLs.</summary>
-    private string ExistingSecretOf(INewInstance service, Parts parts)
+    private string FindExistingSecret(INewInstance service, Parts parts)
     {
         if (parts.Accessor.Length == 0)
         {
@@ -336,7 +336,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     private async Task<bool> IsPassingAsync(string checkId, CancellationToken cancellationToken) =>
         (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault(checkId) is { Status: "passing" };
 
-    private string ReportOf(INewInstance service, Parts parts, HealthCheck? check)
+    private string FormatReport(INewInstance service, Parts parts, HealthCheck? check)
     {
         List<string> lines = [$"Added the {kind.Noun} {service.Name} on {parts.Node}."];
         if (parts.Accessor.Length > 0)
@@ -347,14 +347,14 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
 
         if (check is not null)
         {
-            lines.Add($"  Check:     {StateOf(check)}");
+            lines.Add($"  Check:     {DescribeState(check)}");
         }
 
         lines.AddRange(service.Describe(_proxy.Name));
         return string.Join('\n', lines);
     }
 
-    private static string StateOf(HealthCheck check) =>
+    private static string DescribeState(HealthCheck check) =>
         check switch
         {
             { Status: "passing" } => "passing",

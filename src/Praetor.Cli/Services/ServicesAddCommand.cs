@@ -74,7 +74,7 @@ internal sealed class ServicesAddCommand : ApiCommand
             return exit;
         }
 
-        var service = ServiceOf(arguments[0]);
+        var service = BuildService(arguments[0]);
         if (service.Fault() is { } fault)
         {
             return Fail(context, fault);
@@ -92,7 +92,7 @@ internal sealed class ServicesAddCommand : ApiCommand
         );
     }
 
-    private NewService ServiceOf(string name) =>
+    private NewService BuildService(string name) =>
         new()
         {
             Name = name,
@@ -101,6 +101,6 @@ internal sealed class ServicesAddCommand : ApiCommand
             Port = _port.Value,
             Check = _check.Value,
             IsInMesh = _mesh.Value,
-            Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Of)],
+            Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Parse)],
         };
 }

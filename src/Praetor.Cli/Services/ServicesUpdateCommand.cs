@@ -63,7 +63,7 @@ internal sealed class ServicesUpdateCommand : ApiCommand
         {
             Port = _port.IsSet ? _port.Value : null,
             Check = _check.Value,
-            Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Of)],
+            Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Parse)],
             RemovedUpstreams = _removedUpstreams.Value,
         };
         if (change is { Port: null, Check: "", Upstreams: [], RemovedUpstreams: [] })

@@ -35,7 +35,7 @@ internal sealed class SessionListCommand : ApiCommand
             async client =>
             {
                 var sessions = (await client.Sessions.ListAsync(Reading, cancellationToken)).Value;
-                var rows = sessions.OrderBy(static it => it.Node, StringComparer.Ordinal).Select(RowOf);
+                var rows = sessions.OrderBy(static it => it.Node, StringComparer.Ordinal).Select(FormatRow);
                 _format.WriteUntrusted(
                     context.Output,
                     [
@@ -48,7 +48,7 @@ internal sealed class SessionListCommand : ApiCommand
         );
     }
 
-    private static string[] RowOf(Session session)
+    private static string[] FormatRow(Session session)
     {
         IEnumerable<string> checks =
         [

@@ -27,8 +27,8 @@ internal static class SettingsText
             return "Journal: keeps no old values";
         }
 
-        var exceptions = prefixes.Except is null or [] ? "" : $", except under {ListOf(prefixes.Except)}";
-        return $"Journal: keeps old values under {ListOf(prefixes.Keep)}{exceptions}";
+        var exceptions = prefixes.Except is null or [] ? "" : $", except under {FormatList(prefixes.Except)}";
+        return $"Journal: keeps old values under {FormatList(prefixes.Keep)}{exceptions}";
     }
 
     public static string Describe(ExternalCheckReport report) =>
@@ -36,6 +36,6 @@ internal static class SettingsText
             ? $"External checks: the servers may probe {string.Join(", ", networks)}"
             : "External checks: off";
 
-    private static string ListOf(IEnumerable<string> prefixes) =>
+    private static string FormatList(IEnumerable<string> prefixes) =>
         string.Join(' ', prefixes.Select(static it => GoQuote.QuoteWhole(it)));
 }

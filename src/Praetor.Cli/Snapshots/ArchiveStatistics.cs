@@ -33,7 +33,7 @@ internal sealed class ArchiveStatistics(int keyDepth, string keyPrefix) : Record
         // Consul adds the size of the state's header to the first record.
         var size = 1 + record.Length + _headerBytes;
         _headerBytes = 0;
-        Add(_types, MessageTypes.NameOf(type), size);
+        Add(_types, MessageTypes.GetName(type), size);
         if (type != MessageType.Kvs || keyDepth == 0)
         {
             return;

@@ -23,7 +23,7 @@ internal sealed class RecordPrinter(CommandOutput output) : RecordStream
     private protected override void OnRecord(MessageType type, ReadOnlySpan<byte> record)
     {
         var copy = record.ToArray();
-        Print(MessageTypes.NameOf(type), json => Write(json, type, copy));
+        Print(MessageTypes.GetName(type), json => Write(json, type, copy));
     }
 
     private static void Write(Utf8JsonWriter json, MessageType type, byte[] record)

@@ -27,7 +27,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
     // The lock that was last acquired, if it has the key at which the servers look for a record.
     private ExclusiveLock? _defaultLock;
 
-    private BackupJob Job => new(plan, context.BackupStoreOf(plan.Place), this, context.Clock);
+    private BackupJob Job => new(plan, context.CreateBackupStore(plan.Place), this, context.Clock);
 
     /// <summary>False if the backup has failed, or was interrupted.</summary>
     public async Task<bool> TryBackUpOnceAsync(CancellationToken ended)

@@ -157,7 +157,7 @@ internal sealed class SnapshotAgentFiles
         }
 
         var isMeta = key.StartsWith(MetaPrefix, StringComparison.OrdinalIgnoreCase);
-        if ((isMeta ? "login-meta" : FlagOf(key)) is not { } flag)
+        if ((isMeta ? "login-meta" : FindFlag(key)) is not { } flag)
         {
             return "this key is unknown or unsupported in Praetor. Remove it";
         }
@@ -167,7 +167,7 @@ internal sealed class SnapshotAgentFiles
     }
 
     /// <summary>Newer files list their destinations under <c>backup_destinations</c>, with the same keys.</summary>
-    private static string? FlagOf(string key) =>
+    private static string? FindFlag(string key) =>
         FlagsByKey.GetValueOrDefault(
             key.Replace("backup_destinations.local.", "local_storage.", StringComparison.OrdinalIgnoreCase)
                 .Replace("backup_destinations.aws_s3.", "aws_storage.", StringComparison.OrdinalIgnoreCase)

@@ -46,7 +46,7 @@ internal sealed class SnapshotListCommand : Command
         {
             var files = place.Fault() is { } fault
                 ? throw new IOException(fault)
-                : await context.BackupStoreOf(place).ListAsync(cancellationToken);
+                : await context.CreateBackupStore(place).ListAsync(cancellationToken);
             var rows =
                 from file in files.OrderBy(static it => it.Name, StringComparer.Ordinal)
                 let taken = BackupName.ParseTime(file.Name)

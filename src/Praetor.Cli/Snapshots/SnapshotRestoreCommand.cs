@@ -80,7 +80,7 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
             return (name.Length == 0 ? "name a backup" : place.Fault()) is { } fault
                 ? throw new IOException(fault)
                 : await context
-                    .BackupStoreOf(place)
+                    .CreateBackupStore(place)
                     .ReadAsync(name, archive => RestoreAsync(context, archive, cancellationToken), cancellationToken);
         }
         catch (IOException failure)

@@ -114,8 +114,8 @@ internal sealed class TlsCertCreateCommand : Command
             return Fail(context, "Could not find a filename that doesn't already exist");
         }
 
-        var caPath = PathOf(_ca);
-        var keyPath = PathOf(_caKey);
+        var caPath = ExpandPath(_ca);
+        var keyPath = ExpandPath(_caKey);
         if (
             !TryRead(context, "Error reading CA", caPath, out var caPem)
             || !TryRead(context, "Error reading CA key", keyPath, out var keyPem)
@@ -133,7 +133,7 @@ internal sealed class TlsCertCreateCommand : Command
         try
         {
             using var ca = new AgentCA(KeyPair.FromPem(caPem, keyPem));
-            using var certificate = ca.Issue(OptionsOf(addresses), context.Clock.GetUtcNow());
+            using var certificate = ca.Issue(BuildOptions(addresses), context.Clock.GetUtcNow());
             files.Write(certificate);
         }
         catch (ArgumentException invalid)
@@ -162,7 +162,7 @@ internal sealed class TlsCertCreateCommand : Command
         : _forClient.Value ? "client"
         : "cli";
 
-    private CertificateOptions OptionsOf(List<IPAddress> addresses)
+    private CertificateOptions BuildOptions(List<IPAddress> addresses)
     {
         var name = $"{Kind}.{_datacenter.Value}.{_domain.Value}";
         // Agents verify the name server.DATACENTER.DOMAIN. Connections through mesh gateways verify the node's own
@@ -192,7 +192,7 @@ internal sealed class TlsCertCreateCommand : Command
             .Select(static name => new CertificateFiles($"{name}.pem", $"{name}-key.pem"))
             .FirstOrDefault(static files => files.Existing is null);
 
-    private string PathOf(GoFlag<string> flag) =>
+    private string ExpandPath(GoFlag<string> flag) =>
         flag.Value.Replace(DomainMark, _domain.Value, StringComparison.Ordinal);
 
     private static bool TryRead(CommandContext context, string doing, string path, out string content)

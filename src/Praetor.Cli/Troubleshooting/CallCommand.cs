@@ -46,7 +46,7 @@ internal sealed class CallCommand : ApiCommand
                 var explanation = await client.Intentions.ExplainAsync(source, destination, Reading, cancellationToken);
                 Write(context.Output, explanation);
                 var statuses = (explanation.Steps ?? []).Select(static it => it.Status);
-                return ExitCodes.OfWorst(statuses.Where(static it => it != CallStep.Unknown));
+                return ExitCodes.FromWorstStatus(statuses.Where(static it => it != CallStep.Unknown));
             }
         );
     }

@@ -16,7 +16,7 @@ internal sealed class ConfigDump(JsonElement dump)
         where listener.TextAt("traffic_direction") == "OUTBOUND"
         let isTransparent = listener.TextAt("name").StartsWith(TransparentListener, StringComparison.Ordinal)
         from chain in listener.At("filter_chains")
-        select UpstreamOf(isTransparent ? "" : IdOf(listener), chain);
+        select ReadUpstream(isTransparent ? "" : ReadId(listener), chain);
 
     public bool HasRoute(string name) => RoutesNamed(name).Any();
 
@@ -25,7 +25,7 @@ internal sealed class ConfigDump(JsonElement dump)
     /// <summary>
     /// The clusters that hold a cluster's endpoints: its failover targets, or else the cluster itself.
     /// </summary>
-    public IReadOnlyList<string> MembersOf(string cluster) =>
+    public IReadOnlyList<string> ListMembers(string cluster) =>
         [
             .. ClustersNamed(cluster)
                 .SelectMany(static it => it.TextsAt("cluster_type.typed_config.clusters"))
@@ -39,7 +39,7 @@ internal sealed class ConfigDump(JsonElement dump)
         ClustersNamed(cluster).Any(static it => it.TextAt("type") == "ORIGINAL_DST");
 
     /// <summary>A listener is named after its upstream and its address.</summary>
-    private static string IdOf(JsonElement listener)
+    private static string ReadId(JsonElement listener)
     {
         var name = listener.TextAt("name");
         var suffix = listener.TextAt("address.pipe.path") is { Length: > 0 } path
@@ -48,7 +48,7 @@ internal sealed class ConfigDump(JsonElement dump)
         return name.EndsWith(suffix, StringComparison.Ordinal) ? name[..^suffix.Length] : name;
     }
 
-    private DumpedUpstream UpstreamOf(string id, JsonElement chain)
+    private DumpedUpstream ReadUpstream(string id, JsonElement chain)
     {
         var route = chain.TextAt("filters.typed_config.rds.route_config_name");
         var routed =

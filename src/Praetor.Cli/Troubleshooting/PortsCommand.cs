@@ -44,8 +44,8 @@ internal sealed class PortsCommand : Command
         CancellationToken cancellationToken
     )
     {
-        var host = _host.Value.Length > 0 ? _host.Value : HostOf(context.Environment("CONSUL_HTTP_ADDR") ?? "");
-        var ports = _ports.Value.Split(',').Select(PortOf).ToList();
+        var host = _host.Value.Length > 0 ? _host.Value : ParseHost(context.Environment("CONSUL_HTTP_ADDR") ?? "");
+        var ports = _ports.Value.Split(',').Select(ParsePort).ToList();
         var accepted = await Task.WhenAll(ports.Select(port => AcceptsAsync(context, host, port, cancellationToken)));
         foreach (var (port, isOpen) in ports.Zip(accepted))
         {
@@ -56,12 +56,12 @@ internal sealed class PortsCommand : Command
         return ExitCodes.Success;
     }
 
-    private static string HostOf(string address) =>
+    private static string ParseHost(string address) =>
         Uri.TryCreate($"http://{address.Split("://")[^1]}", UriKind.Absolute, out var uri)
             ? uri.IdnHost
             : throw new CommandException("-host is required, or the environment variable CONSUL_HTTP_ADDR");
 
-    private static ushort PortOf(string port) =>
+    private static ushort ParsePort(string port) =>
         ushort.TryParse(port, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new CommandException($"Invalid port \"{port}\" in -ports");

@@ -54,9 +54,9 @@ internal sealed class ProxyCommand : Command
         var counters = await RequestAsync(ApiRequest.Get("/stats").With("format", "json").With("filter", filter));
         List<Finding> findings =
         [
-            ProxyFindings.OfCertificates(certificates, context.Clock.GetUtcNow()),
-            .. ProxyFindings.OfCounters(counters),
-            .. ProxyFindings.OfUpstream(dump, clusters, _id.Value + _address.Value),
+            ProxyFindings.CheckCertificates(certificates, context.Clock.GetUtcNow()),
+            .. ProxyFindings.CheckCounters(counters),
+            .. ProxyFindings.CheckUpstream(dump, clusters, _id.Value + _address.Value),
         ];
         context.Output.WriteLine("==> Validation");
         foreach (var (text, advice) in findings)

@@ -20,7 +20,7 @@ internal static class ProxyFindings
     private const string SeeAgent = "Look for the cause in the logs of the agent and of Envoy";
 
     /// <param name="response">The response from <c>/certs</c>.</param>
-    public static Finding OfCertificates(JsonElement response, DateTimeOffset now)
+    public static Finding CheckCertificates(JsonElement response, DateTimeOffset now)
     {
         var leaves = response.At("certificates.cert_chain").ToList();
         if (leaves.Count == 0)
@@ -45,7 +45,7 @@ internal static class ProxyFindings
     }
 
     /// <param name="response">The response from <c>/stats</c>.</param>
-    public static IEnumerable<Finding> OfCounters(JsonElement response)
+    public static IEnumerable<Finding> CheckCounters(JsonElement response)
     {
         long Sum(string counter) =>
             response
@@ -72,7 +72,7 @@ internal static class ProxyFindings
     /// <summary>Follows an upstream from its listener to its endpoints.</summary>
     /// <param name="clusters">The response from <c>/clusters</c>.</param>
     /// <param name="wanted">The upstream's ID, or one of its IP addresses.</param>
-    public static IEnumerable<Finding> OfUpstream(ConfigDump dump, JsonElement clusters, string wanted)
+    public static IEnumerable<Finding> CheckUpstream(ConfigDump dump, JsonElement clusters, string wanted)
     {
         foreach (var rejection in dump.Rejections)
         {
@@ -100,7 +100,7 @@ internal static class ProxyFindings
             if (dump.HasCluster(cluster) && !dump.PassesThrough(cluster))
             {
                 yield return Found(
-                    dump.MembersOf(cluster).Any(member => HasHealthyEndpoint(clusters, member)),
+                    dump.ListMembers(cluster).Any(member => HasHealthyEndpoint(clusters, member)),
                     $"Healthy endpoints for cluster \"{cluster}\" {subject}",
                     "Check that the upstream and its sidecar are registered and pass their checks, and that a subset matches them"
                 );

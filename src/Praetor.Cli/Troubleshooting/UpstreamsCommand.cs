@@ -45,7 +45,7 @@ internal sealed class UpstreamsCommand : Command
         WriteSection(
             context,
             "Upstream IPs (transparent proxy only)",
-            [.. upstreams.Where(static it => it is { Id: "", Addresses.Count: > 0 }).Select(LineOf)]
+            [.. upstreams.Where(static it => it is { Id: "", Addresses.Count: > 0 }).Select(FormatLine)]
         );
         context.Output.WriteLine("If an upstream of a transparent proxy is missing:");
         context.Output.WriteLine("-> Check that an intention allows this service to call it.");
@@ -53,7 +53,7 @@ internal sealed class UpstreamsCommand : Command
         return ExitCodes.Success;
     }
 
-    private static string LineOf(DumpedUpstream upstream)
+    private static string FormatLine(DumpedUpstream upstream)
     {
         var isVirtual = upstream.Addresses.Any(static it =>
             IPText.TryParse(it, out var ip) && VirtualAddresses.Contains(ip)

@@ -52,7 +52,7 @@ internal static class AddressBlocks
     /// Returns the blocks of an RFC, or null for an unknown RFC. They match the observed behavior of Consul 1.7.3,
     /// except for 2001::/16 in RFC 6890.
     /// </summary>
-    public static IPNetwork[]? OfRfc(string number) =>
+    public static IPNetwork[]? FindByRfc(string number) =>
         number switch
         {
             "919" => Networks("255.255.255.255/32"),

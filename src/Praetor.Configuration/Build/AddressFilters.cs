@@ -86,21 +86,21 @@ internal static class AddressFilters
                 address.IsMatch(one.Address.ToString()),
             "size" when TryCount(value.TrimStart('/'), out var bits) => one => one.PrefixLength == bits,
             "flags" or "flag" => AddressFlags.Matcher(Words(value)),
-            "type" => AnyOf(Each(value, "type", OfType)),
+            "type" => MatchAny(Each(value, "type", MatchType)),
             _ => Alternatives(by, value) is { } alternatives
-                ? AnyOf(alternatives)
+                ? MatchAny(alternatives)
                 : throw Unsupported("selector", $"{by} {value}"),
         };
 
     private static List<Func<InterfaceAddress, bool>>? Alternatives(string by, string value) =>
         by.ToLowerInvariant() switch
         {
-            "network" => Each(value, "network", OfNetwork),
-            "rfc" or "rfcs" => Each(value, "RFC", OfRfc),
+            "network" => Each(value, "network", MatchNetwork),
+            "rfc" or "rfcs" => Each(value, "RFC", MatchRfc),
             _ => null,
         };
 
-    private static Func<InterfaceAddress, bool> AnyOf(List<Func<InterfaceAddress, bool>> tests) =>
+    private static Func<InterfaceAddress, bool> MatchAny(List<Func<InterfaceAddress, bool>> tests) =>
         one => tests.Exists(matches => matches(one));
 
     /// <summary>Returns a predicate for each alternative in a value such as <c>a|b</c>.</summary>
@@ -112,7 +112,7 @@ internal static class AddressFilters
 
     private static string[] Words(string value) => value.ToLowerInvariant().Split('|', StringSplitOptions.TrimEntries);
 
-    private static Func<InterfaceAddress, bool>? OfType(string type) =>
+    private static Func<InterfaceAddress, bool>? MatchType(string type) =>
         type switch
         {
             "ip" => static _ => true,
@@ -122,11 +122,11 @@ internal static class AddressFilters
             _ => null,
         };
 
-    private static Func<InterfaceAddress, bool>? OfNetwork(string text) =>
+    private static Func<InterfaceAddress, bool>? MatchNetwork(string text) =>
         IPText.TryParseNetwork(text, out var network) ? one => network.Contains(one.Address) : null;
 
-    private static Func<InterfaceAddress, bool>? OfRfc(string number) =>
-        AddressBlocks.OfRfc(number) is { } blocks ? one => blocks.Any(block => block.Contains(one.Address)) : null;
+    private static Func<InterfaceAddress, bool>? MatchRfc(string number) =>
+        AddressBlocks.FindByRfc(number) is { } blocks ? one => blocks.Any(block => block.Contains(one.Address)) : null;
 
     private static IEnumerable<InterfaceAddress> Sorted(IReadOnlyList<InterfaceAddress> all, string by)
     {
@@ -163,11 +163,11 @@ internal static class AddressFilters
             "name" => one.Interface,
             "host" => one.Address.ToString(),
             "mask_bits" => one.PrefixLength.ToString(CultureInfo.InvariantCulture),
-            "network" => AddressMath.NetworkOf(one.Address, one.PrefixLength).ToString(),
-            "broadcast" when one.Address.IsIPv4() => AddressMath.LastOf(one.Address, one.PrefixLength).ToString(),
+            "network" => AddressMath.GetFirstAddress(one.Address, one.PrefixLength).ToString(),
+            "broadcast" when one.Address.IsIPv4() => AddressMath.GetLastAddress(one.Address, one.PrefixLength).ToString(),
             "first_usable" => AddressMath.FindUsable(one).First.ToString(),
             "last_usable" => AddressMath.FindUsable(one).Last.ToString(),
-            "netmask" => AddressMath.NetworkOf(AddressMath.LastOf(one.Address, 0), one.PrefixLength).ToString(),
+            "netmask" => AddressMath.GetFirstAddress(AddressMath.GetLastAddress(one.Address, 0), one.PrefixLength).ToString(),
             "type" => one.Address.IsIPv4() ? "IPv4" : "IPv6",
             "string" => string.Create(CultureInfo.InvariantCulture, $"{one.Address}/{one.PrefixLength}"),
             _ => throw Unsupported("attribute", name),

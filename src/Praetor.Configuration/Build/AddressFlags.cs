@@ -16,7 +16,7 @@ internal static class AddressFlags
     /// <exception cref="TemplateException">A flag is unknown.</exception>
     public static Func<InterfaceAddress, bool> Matcher(string[] flags)
     {
-        if (Array.Find(flags, static flag => OfInterface(flag) is null && OfAddress(flag) is null) is { } unknown)
+        if (Array.Find(flags, static flag => MatchInterface(flag) is null && MatchAddress(flag) is null) is { } unknown)
         {
             throw new TemplateException($"unknown interface flag {GoQuote.Quote(unknown)}");
         }
@@ -25,16 +25,16 @@ internal static class AddressFlags
         var down = Array.LastIndexOf(flags, "down");
         var ofInterface = flags
             .Where((flag, at) => flag != "up" || at > down)
-            .Select(OfInterface)
+            .Select(MatchInterface)
             .OfType<Func<InterfaceAddress, bool>>()
             .ToList();
-        var ofAddress = flags.Select(OfAddress).OfType<Func<IPAddress, bool>>().ToList();
+        var ofAddress = flags.Select(MatchAddress).OfType<Func<IPAddress, bool>>().ToList();
         return one =>
             (ofInterface.Count > 0 && ofInterface.TrueForAll(has => has(one)))
             || ofAddress.Exists(has => has(one.Address));
     }
 
-    private static Func<InterfaceAddress, bool>? OfInterface(string flag) =>
+    private static Func<InterfaceAddress, bool>? MatchInterface(string flag) =>
         flag switch
         {
             "up" => static one => one.IsUp,
@@ -46,7 +46,7 @@ internal static class AddressFlags
             _ => null,
         };
 
-    private static Func<IPAddress, bool>? OfAddress(string flag) =>
+    private static Func<IPAddress, bool>? MatchAddress(string flag) =>
         flag switch
         {
             "loopback" => AddressClasses.IsLoopback,

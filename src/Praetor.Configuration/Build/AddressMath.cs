@@ -28,7 +28,7 @@ internal static class AddressMath
         {
             "address" when isSigned => [.. all.Select(one => Shift(one, number))],
             "network" when isSigned => [.. all.Select(one => InNetwork(one, number))],
-            "mask" when !isSigned && all.All(one => number <= BitsOf(one.Address)) =>
+            "mask" when !isSigned && all.All(one => number <= CountBits(one.Address)) =>
             [
                 .. all.Select(one => Mask(one, (int)number)),
             ],
@@ -37,11 +37,11 @@ internal static class AddressMath
     }
 
     /// <summary>The first address of a network.</summary>
-    public static IPAddress NetworkOf(IPAddress address, int prefixLength) =>
+    public static IPAddress GetFirstAddress(IPAddress address, int prefixLength) =>
         ToAddress(Number(address) & ~HostMask(address, prefixLength), address);
 
     /// <summary>The last address of a network, which is the broadcast address in IPv4.</summary>
-    public static IPAddress LastOf(IPAddress address, int prefixLength) =>
+    public static IPAddress GetLastAddress(IPAddress address, int prefixLength) =>
         ToAddress(Number(address) | HostMask(address, prefixLength), address);
 
     /// <summary>Only an IPv4 network with more than two addresses reserves its first and its last address.</summary>
@@ -77,16 +77,16 @@ internal static class AddressMath
     private static InterfaceAddress Mask(InterfaceAddress one, int prefixLength) =>
         one with
         {
-            Address = NetworkOf(one.Address, prefixLength),
+            Address = GetFirstAddress(one.Address, prefixLength),
             PrefixLength = Math.Min(one.PrefixLength, prefixLength),
         };
 
-    private static int BitsOf(IPAddress address) => address.IsIPv4() ? 32 : 128;
+    private static int CountBits(IPAddress address) => address.IsIPv4() ? 32 : 128;
 
     /// <summary>The bits of an address that name a host within a network.</summary>
     private static UInt128 HostMask(IPAddress address, int prefixLength)
     {
-        var hostBits = BitsOf(address) - prefixLength;
+        var hostBits = CountBits(address) - prefixLength;
         // The shift count is taken modulo 128, so 128 needs a special case.
         return hostBits == 128 ? UInt128.MaxValue : (UInt128.One << hostBits) - 1;
     }

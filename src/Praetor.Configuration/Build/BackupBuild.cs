@@ -12,7 +12,7 @@ internal static class BackupBuild
     /// </summary>
     public static BackupPlan? Read(ConfigReader read, List<ConfigProblem> problems)
     {
-        var credentials = CredentialsOf(read);
+        var credentials = ReadCredentials(read);
         var hasPlan = BackupKeys.Group.All.Any(key =>
             read.IsSet(key)
             && key != BackupKeys.Enabled
@@ -45,7 +45,7 @@ internal static class BackupBuild
     }
 
     /// <summary>Returns a <c>BackupPlace</c> that has only the configured access key.</summary>
-    public static BackupPlace CredentialsOf(ConfigReader read) =>
+    public static BackupPlace ReadCredentials(ConfigReader read) =>
         new()
         {
             AccessKeyId = read.Get(BackupKeys.AccessKeyId),

@@ -52,7 +52,7 @@ internal static class ConfigBuild
             ConfigWarnings.All(config).Concat(TlsChecks.Warn(config)).Concat(AutoConfigChecks.Warnings(config))
         );
         warnings.AddRange(DefinitionBuild.Warnings(config));
-        warnings.AddRange(IgnoredKeys.OfOtherRole([PerformanceKeys.RpcEnableStreaming], config));
+        warnings.AddRange(IgnoredKeys.WarnAboutOtherRole([PerformanceKeys.RpcEnableStreaming], config));
 
         // Only the agent warns about the remaining keys of the other role, because validate does not see the -server
         // flag. The key above is an exception, because Consul's validate warns about it.
@@ -60,7 +60,7 @@ internal static class ConfigBuild
         {
             Warnings =
             [
-                .. warnings.Union(IgnoredKeys.OfOtherRole(AgentKeys.Schema.Keys, config), StringComparer.Ordinal),
+                .. warnings.Union(IgnoredKeys.WarnAboutOtherRole(AgentKeys.Schema.Keys, config), StringComparer.Ordinal),
                 .. IgnoredKeys.WithoutAcl(config),
             ],
         };
@@ -94,7 +94,7 @@ internal static class ConfigBuild
             Audit = AuditConfig.Read(read, problems, warnings),
             Journal = JournalBuild.Read(read, problems),
             Backups = BackupBuild.Read(read, problems),
-            BackupCredentials = BackupBuild.CredentialsOf(read),
+            BackupCredentials = BackupBuild.ReadCredentials(read),
             TakesBackups = read.Get(BackupKeys.Enabled),
             Tls = TlsBuild.Read(read),
             Encryption = EncryptionConfig.Read(read),

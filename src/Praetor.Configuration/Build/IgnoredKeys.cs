@@ -49,7 +49,7 @@ internal static class IgnoredKeys
         {
             KeyStanding.Enterprise => $"\"{key.Path}\" is a Consul Enterprise configuration and will have no effect",
             KeyStanding.Internal => $"{key.Path} has no effect: as in Consul, the key cannot be set",
-            KeyStanding.Ordinary when key.Effect != KeyEffect.Yes && SettingOf(key, raw) is { } setting =>
+            KeyStanding.Ordinary when key.Effect != KeyEffect.Yes && DescribeSetting(key, raw) is { } setting =>
                 $"{setting} has no effect in this version of Praetor",
             // A deprecated key has its own warning, and its value is checked under the key that replaces it.
             _ => null,
@@ -58,10 +58,10 @@ internal static class IgnoredKeys
         select new ConfigProblem(warning, key.Path);
 
     /// <summary>Warns about server keys on a client agent, and about client keys on a server.</summary>
-    public static IEnumerable<string> OfOtherRole(IEnumerable<ConfigKey> keys, AgentConfig config) =>
+    public static IEnumerable<string> WarnAboutOtherRole(IEnumerable<ConfigKey> keys, AgentConfig config) =>
         from key in keys
         where key.Effect == KeyEffect.Yes && key.Side == (config.Node.Server ? ConfigSide.Client : ConfigSide.Server)
-        let setting = SettingOf(key, config.Raw)
+        let setting = DescribeSetting(key, config.Raw)
         where setting is not null
         select $"{setting} has no effect when {(config.Node.Server ? "" : "not ")}running in server mode";
 
@@ -74,7 +74,7 @@ internal static class IgnoredKeys
     /// <summary>
     /// Describes a setting for a warning. Returns null if the key is unset or its value changes nothing.
     /// </summary>
-    private static string? SettingOf(ConfigKey key, RawConfig raw) =>
+    private static string? DescribeSetting(ConfigKey key, RawConfig raw) =>
         raw.Find(key) is not { Value: var value } || IsNoOp(key, value) ? null
         : value is true ? $"{key.Path} = true"
         : key.Path;

@@ -11,9 +11,9 @@ internal static class ProtocolChecks
     private const int RaftMultiplierMax = 10;
 
     public static IEnumerable<ConfigProblem> All(AgentConfig config) =>
-        [.. OfProtocols(config), .. OfSizesAndModes(config), .. OfDns(config)];
+        [.. CheckProtocols(config), .. CheckSizesAndModes(config), .. CheckDns(config)];
 
-    private static IEnumerable<ConfigProblem> OfProtocols(AgentConfig config)
+    private static IEnumerable<ConfigProblem> CheckProtocols(AgentConfig config)
     {
         var multiplier = config.Performance.RaftMultiplier;
         if (multiplier is < 1 or > RaftMultiplierMax)
@@ -46,7 +46,7 @@ internal static class ProtocolChecks
         }
     }
 
-    private static IEnumerable<ConfigProblem> OfSizesAndModes(AgentConfig config)
+    private static IEnumerable<ConfigProblem> CheckSizesAndModes(AgentConfig config)
     {
         if (config.Checks.OutputMaxSize < 1)
         {
@@ -88,13 +88,13 @@ internal static class ProtocolChecks
             );
         }
 
-        if (config.Logging.EnableSyslog && SyslogFacility.NumberOf(config.Logging.SyslogFacility) is null)
+        if (config.Logging.EnableSyslog && SyslogFacility.ParseNumber(config.Logging.SyslogFacility) is null)
         {
             yield return new($"invalid syslog facility: {config.Logging.SyslogFacility}", "syslog_facility");
         }
     }
 
-    private static IEnumerable<ConfigProblem> OfDns(AgentConfig config)
+    private static IEnumerable<ConfigProblem> CheckDns(AgentConfig config)
     {
         foreach (
             var (key, limit) in new[]

@@ -22,7 +22,7 @@ internal static class CAConversion
         );
 
     /// <summary>Renames the provider's keys to their spelling in the API. The leader validates the values.</summary>
-    public static CAConfiguration Of(string provider, ObjectNode given)
+    public static CAConfiguration Convert(string provider, ObjectNode given)
     {
         var config = new SortedList<string, object?>(StringComparer.Ordinal)
         {

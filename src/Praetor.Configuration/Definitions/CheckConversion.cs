@@ -30,7 +30,7 @@ internal static class CheckConversion
             CheckID = raw.Get(CheckDefinitionKeys.Id),
             Name = raw.Get(CheckDefinitionKeys.Name),
             Notes = raw.Get(CheckDefinitionKeys.Notes),
-            Status = StatusOf(raw),
+            Status = ReadStatus(raw),
             ScriptArgs = raw.Has(CheckDefinitionKeys.Args) ? raw.Get(CheckDefinitionKeys.Args) : null,
             Http = raw.Get(CheckDefinitionKeys.Http),
             H2Ping = raw.Get(CheckDefinitionKeys.H2Ping),
@@ -65,7 +65,7 @@ internal static class CheckConversion
     }
 
     /// <summary>Returns the initial status in lower case, or an empty string if it is missing or unknown.</summary>
-    public static string StatusOf(RawConfig raw) =>
+    public static string ReadStatus(RawConfig raw) =>
         raw.Get(CheckDefinitionKeys.Status).ToLowerInvariant() is var status && HealthStatus.IsValid(status)
             ? status
             : "";

@@ -25,7 +25,7 @@ internal static class DefinitionBuild
 
         foreach (var (name, service) in ListServices(raw))
         {
-            foreach (var error in ServiceConversion.ChecksOf(service).SelectMany(Durations))
+            foreach (var error in ServiceConversion.ListChecks(service).SelectMany(Durations))
             {
                 yield return error;
             }
@@ -52,7 +52,7 @@ internal static class DefinitionBuild
             }
 
             var port = service.Get(ServiceDefinitionKeys.Port);
-            var ports = ServiceConversion.PortsOf(service);
+            var ports = ServiceConversion.ReadPorts(service);
             if (NamedPorts.Validate(port, ports) is { } wrongPorts)
             {
                 yield return $"invalid ports for service {name}: {wrongPorts}";
@@ -105,10 +105,10 @@ internal static class DefinitionBuild
 
     private static IEnumerable<string> WarnAboutStatuses(AgentConfig config) =>
         from check in config.RawChecks.Concat(
-            ListServices(config.Raw).SelectMany(static it => ServiceConversion.ChecksOf(it.Service))
+            ListServices(config.Raw).SelectMany(static it => ServiceConversion.ListChecks(it.Service))
         )
         let status = check.Get(CheckDefinitionKeys.Status)
-        where status.Length > 0 && CheckConversion.StatusOf(check).Length == 0
+        where status.Length > 0 && CheckConversion.ReadStatus(check).Length == 0
         select $"status = {GoQuote.Quote(status)} of a check has no effect: it is not passing, warning or critical, so the check begins as critical";
 
     /// <summary>Lists the services and their sidecars, each with a name for messages.</summary>

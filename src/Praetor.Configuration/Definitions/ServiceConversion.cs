@@ -12,7 +12,7 @@ internal static class ServiceConversion
     /// Returns <c>checks</c> before <c>check</c>, which is how Consul numbers the checks in a file. Consul's API puts
     /// <c>check</c> first.
     /// </summary>
-    public static IEnumerable<RawConfig> ChecksOf(RawConfig service) =>
+    public static IEnumerable<RawConfig> ListChecks(RawConfig service) =>
         service.Get(ServiceDefinitionKeys.Checks).Concat(service.Get(ServiceDefinitionKeys.Check));
 
     public static ServiceDefinition ToDefinition(RawConfig raw) =>
@@ -26,9 +26,9 @@ internal static class ServiceConversion
             TaggedAddresses = TaggedAddresses(raw),
             Meta = raw.Has(ServiceDefinitionKeys.Meta) ? raw.Get(ServiceDefinitionKeys.Meta) : null,
             Port = raw.Get(ServiceDefinitionKeys.Port),
-            Ports = PortsOf(raw),
+            Ports = ReadPorts(raw),
             SocketPath = raw.Get(ServiceDefinitionKeys.SocketPath),
-            Checks = [.. ChecksOf(raw).Select(CheckConversion.ToType)],
+            Checks = [.. ListChecks(raw).Select(CheckConversion.ToType)],
             Weights = new Weights
             {
                 Passing = raw.Get(ServiceDefinitionKeys.WeightPassing),
@@ -71,7 +71,7 @@ internal static class ServiceConversion
             ? kind
             : ServiceKinds.Typical;
 
-    public static IReadOnlyList<NamedPort>? PortsOf(RawConfig service) =>
+    public static IReadOnlyList<NamedPort>? ReadPorts(RawConfig service) =>
         service.Get(ServiceDefinitionKeys.Ports) is { Count: > 0 } ports ? [.. ports.Select(ToPort)] : null;
 
     private static NamedPort ToPort(RawConfig raw) =>

@@ -237,9 +237,9 @@ public sealed partial class DebugConfig
             ("EnableRemoteScriptChecks", _config.Checks.EnableScripts),
             ("EnableLocalScriptChecks", _config.Checks.EnableLocalScripts),
             ("EnableCentralServiceConfig", _config.Connect.MergesServiceConfig),
-            ("Services", _config.Services.Select(static it => DebugJson.TreeOf(it.WriteJson))),
-            ("Checks", _config.CheckDefinitions.Select(static it => DebugJson.TreeOf(it.WriteJson))),
-            ("ConfigEntryBootstrap", _config.BootstrapEntries.Select(static it => DebugJson.TreeOf(it.WriteJson))),
+            ("Services", _config.Services.Select(static it => DebugJson.BuildTree(it.WriteJson))),
+            ("Checks", _config.CheckDefinitions.Select(static it => DebugJson.BuildTree(it.WriteJson))),
+            ("ConfigEntryBootstrap", _config.BootstrapEntries.Select(static it => DebugJson.BuildTree(it.WriteJson))),
             ("Watches", _read.Get(DefinitionKeys.Watches).Select(UntypedValue.Map)),
         ];
 

@@ -21,7 +21,7 @@ internal static class DebugJson
         && (Has(name, "key") || Has(name, "token") || Has(name, "secret") || Has(name, "password"));
 
     /// <summary>What a record writes as JSON, as a value for <see cref="Write"/>.</summary>
-    public static object? TreeOf(Action<Utf8JsonWriter> write)
+    public static object? BuildTree(Action<Utf8JsonWriter> write)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(buffer, GoJson.Compact))

@@ -117,13 +117,13 @@ public sealed class AgentFlags
             key is ConfigKey<bool> ? ""
                 : key.Collects ? "value"
                 : key.TypeName,
-            HelpOf(key),
+            FormatHelp(key),
             Take
         );
     }
 
     /// <summary>The key's help with its default, unless the help already explains the default.</summary>
-    private static string HelpOf(ConfigKey key) =>
+    private static string FormatHelp(ConfigKey key) =>
         key.DefaultText is "" or "false" || key.Help.Contains("The default", StringComparison.Ordinal)
             ? key.Help
             : $"{key.Help} The default is {key.DefaultText.TrimEnd('.')}.";

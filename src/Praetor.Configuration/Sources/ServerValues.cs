@@ -13,7 +13,7 @@ internal static class ServerValues
     /// <summary>Sets the keys that have no value yet, and adds the servers to <c>retry_join</c>.</summary>
     public static void AddTo(RawConfig raw, AutoConfigValues values)
     {
-        foreach (var (key, text) in Of(values).Concat(Of(values.TLS, raw)))
+        foreach (var (key, text) in ToSettings(values).Concat(ToSettings(values.TLS, raw)))
         {
             if (
                 text is { Length: > 0 }
@@ -26,7 +26,7 @@ internal static class ServerValues
         }
     }
 
-    private static IEnumerable<(ConfigKey, string?)> Of(AutoConfigValues values)
+    private static IEnumerable<(ConfigKey, string?)> ToSettings(AutoConfigValues values)
     {
         var (acl, encryption) = (values.ACL is { Enabled: true } ? values.ACL : null, values.Gossip?.Encryption);
         return
@@ -52,7 +52,7 @@ internal static class ServerValues
     /// Omits the settings that the agent has in <c>tls.defaults</c>, because the RPC stanza would override them.
     /// Servers can enable verification, but never disable it.
     /// </summary>
-    private static IEnumerable<(ConfigKey, string?)> Of(AutoConfigTls? tls, RawConfig raw)
+    private static IEnumerable<(ConfigKey, string?)> ToSettings(AutoConfigTls? tls, RawConfig raw)
     {
         var version = tls?.MinVersion is ['t', 'l', 's', '1', var minor] ? $"TLSv1_{minor}" : null;
         var isOwnChoice = new[] { TlsKeys.Defaults, TlsKeys.Rpc }.Any(it =>

@@ -20,7 +20,7 @@ internal sealed class SourceReader(
     {
         switch (files.Examine(path, out var error))
         {
-            case ConfigPathKind.File when FormatOf(path) is null:
+            case ConfigPathKind.File when DetectFormat(path) is null:
                 problems.Add(
                     new($"file {path} has unknown extension; must be .hcl or .json, or config format must be set", "")
                 );
@@ -96,7 +96,7 @@ internal sealed class SourceReader(
             {
                 problems.Add(new($"config: ReadFile failed on {path}: {error}", "") { Source = path });
             }
-            else if (Parse(path, text, FormatOf(path) == "json") is { } raw)
+            else if (Parse(path, text, DetectFormat(path) == "json") is { } raw)
             {
                 yield return raw;
             }
@@ -110,12 +110,12 @@ internal sealed class SourceReader(
     private string FollowLink(string path)
     {
         var target = files.ResolveLinks(path);
-        return FormatOf(target) is { } actual && actual != FormatOf(path) ? target : path;
+        return DetectFormat(target) is { } actual && actual != DetectFormat(path) ? target : path;
     }
 
     private bool IsConfiguration(string path)
     {
-        if (FormatOf(path) is not null)
+        if (DetectFormat(path) is not null)
         {
             return true;
         }
@@ -124,7 +124,7 @@ internal sealed class SourceReader(
         return false;
     }
 
-    private string? FormatOf(string path)
+    private string? DetectFormat(string path)
     {
         if (format.Length > 0)
         {

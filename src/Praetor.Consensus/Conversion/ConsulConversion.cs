@@ -189,7 +189,7 @@ public sealed partial class ConsulConversion(
         {
             write.Operations.Add(new LogOperation.Append(entry));
             last = entry.Index;
-            bytes += LogRecord.SizeOf(entry);
+            bytes += LogRecord.ComputeSize(entry);
             if (bytes >= WriteBytesMax)
             {
                 await log.WriteAsync([write]);
@@ -218,7 +218,7 @@ public sealed partial class ConsulConversion(
         foreach (var entry in entries)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            bytes += LogRecord.SizeOf(entry);
+            bytes += LogRecord.ComputeSize(entry);
             if (time.GetElapsedTime(reported) >= ProgressInterval)
             {
                 reported = time.GetTimestamp();

@@ -74,7 +74,7 @@ internal sealed class CoreInbox(LogMemory memory)
     public async ValueTask AddMessageAsync(RaftInput input, CancellationToken cancellationToken)
     {
         if (
-            LogMemory.ClaimOf(input) is > 0 and var bytes
+            LogMemory.GetClaimedBytes(input) is > 0 and var bytes
             && !await memory.BudgetFor(bytes).ClaimAsync(bytes, cancellationToken)
         )
         {
@@ -128,7 +128,7 @@ internal sealed class CoreInbox(LogMemory memory)
                 await queue.WriteAsync(input, cancellationToken);
             }
         }
-        catch (OperationCanceledException) when (LogMemory.ClaimOf(input) is > 0 and var bytes)
+        catch (OperationCanceledException) when (LogMemory.GetClaimedBytes(input) is > 0 and var bytes)
         {
             memory.BudgetFor(bytes).Release(bytes);
             throw;

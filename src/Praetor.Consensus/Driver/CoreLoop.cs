@@ -143,7 +143,7 @@ internal sealed partial class CoreLoop
         while (taken < BatchMax && _inbox.TryTake(out var input, takesRequests))
         {
             _core.Step(input, now, _effects);
-            claims = claims.Plus(LogMemory.ClaimOf(input));
+            claims = claims.Plus(LogMemory.GetClaimedBytes(input));
             taken++;
         }
 

@@ -19,15 +19,15 @@ internal sealed class LogMemory(long bytes, TimeProvider time)
 
     public long CacheBytes => Math.Min(bytes / 4, CoreOptions.KeptBytesDefault);
 
-    public static long BytesOf(ReadOnlyMemory<byte> data) => data.Length + EntryOverheadBytes;
+    public static long EstimateBytes(ReadOnlyMemory<byte> data) => data.Length + EntryOverheadBytes;
 
     /// <summary>What an input has claimed when it is in the inbox.</summary>
-    public static long ClaimOf(RaftInput input) =>
+    public static long GetClaimedBytes(RaftInput input) =>
         input switch
         {
             PendingProposal proposal => proposal.ClaimedBytes,
             RaftInput.Received { Message: RaftMessage.AppendEntries append } => append.Entries.Sum(static it =>
-                BytesOf(it.Data)
+                EstimateBytes(it.Data)
             ),
             _ => 0,
         };

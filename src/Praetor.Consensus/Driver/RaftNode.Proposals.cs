@@ -29,7 +29,7 @@ public sealed partial class RaftNode
         }
 
         // A new leader needs its barrier, so a barrier never waits for memory.
-        var bytes = type == LogEntryType.Barrier ? 0 : LogMemory.BytesOf(command);
+        var bytes = type == LogEntryType.Barrier ? 0 : LogMemory.EstimateBytes(command);
         var proposal = new PendingProposal(type, command) { ClaimedBytes = bytes };
         var budget = _inbox.Memory.BudgetFor(bytes);
         return bytes == 0 || budget.TryClaim(bytes)
@@ -45,7 +45,7 @@ public sealed partial class RaftNode
         CancellationToken cancellationToken
     )
     {
-        var bytes = parts.Sum(static it => LogMemory.BytesOf(it.Data));
+        var bytes = parts.Sum(static it => LogMemory.EstimateBytes(it.Data));
         if (!await _inbox.Memory.BudgetFor(bytes).ClaimAsync(bytes, cancellationToken))
         {
             return [Backlogged];

@@ -174,9 +174,9 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Reads a range of entries from the disk. Null unless all are among <see cref="RaftView.Stored"/>.
     /// </summary>
     /// <exception cref="StorageException">The disk fails, or an entry is damaged.</exception>
-    public uint? ChecksumOf((LogIndex First, LogIndex Last) range) =>
+    public uint? ComputeChecksum((LogIndex First, LogIndex Last) range) =>
         View.Stored is var stored && stored.First <= range.First && range.Last <= stored.Last
-            ? RangeChecksum.Of(Started(_disk).Log, range)
+            ? RangeChecksum.Compute(Started(_disk).Log, range)
             : null;
 
     /// <summary>

@@ -30,11 +30,11 @@ internal static class LogRecord
 
     public static ReadOnlySpan<byte> Magic => "PREC"u8;
 
-    public static int SizeOf(LogEntry entry) => HeadBytes + entry.Extensions.Length + entry.Data.Length;
+    public static int ComputeSize(LogEntry entry) => HeadBytes + entry.Extensions.Length + entry.Data.Length;
 
     public static void Write(LogEntry entry, RecordPlace place, long synced, ArrayBufferWriter<byte> output)
     {
-        var size = SizeOf(entry);
+        var size = ComputeSize(entry);
         var record = output.GetSpan(size)[..size];
         Magic.CopyTo(record);
         BinaryPrimitives.WriteInt32LittleEndian(record[8..], size - HeadBytes);
@@ -46,7 +46,7 @@ internal static class LogRecord
         entry.AppendedAt.WriteTo(record[41..]);
         entry.Extensions.Span.CopyTo(record[HeadBytes..]);
         entry.Data.Span.CopyTo(record[(HeadBytes + entry.Extensions.Length)..]);
-        BinaryPrimitives.WriteUInt32LittleEndian(record[4..], place.ChecksumOf(record[8..]));
+        BinaryPrimitives.WriteUInt32LittleEndian(record[4..], place.ComputeChecksum(record[8..]));
         output.Advance(size);
     }
 
@@ -71,7 +71,7 @@ internal static class LogRecord
 
         var record = bytes[..(HeadBytes + behind)];
         if (
-            BinaryPrimitives.ReadUInt32LittleEndian(record[4..]) != place.ChecksumOf(record[8..])
+            BinaryPrimitives.ReadUInt32LittleEndian(record[4..]) != place.ComputeChecksum(record[8..])
             || !GoTime.TryRead(record.Slice(41, GoTime.Size), out var appendedAt)
         )
         {
@@ -101,7 +101,7 @@ internal static class LogRecord
 /// <param name="Offset">In bytes from the start of the segment.</param>
 internal readonly record struct RecordPlace(uint Salt, int Offset)
 {
-    public uint ChecksumOf(ReadOnlySpan<byte> bytes) => Checksum.Compute(bytes) ^ Mask;
+    public uint ComputeChecksum(ReadOnlySpan<byte> bytes) => Checksum.Compute(bytes) ^ Mask;
 
     private uint Mask
     {

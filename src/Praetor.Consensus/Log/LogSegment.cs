@@ -46,7 +46,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         $"{directory}/{firstIndex.Value.ToString("D20", CultureInfo.InvariantCulture)}{Extension}";
 
     /// <summary>Parses the first index from a file name. Returns null if the file is not a segment.</summary>
-    public static LogIndex? FirstIndexOf(string name) =>
+    public static LogIndex? ParseFirstIndex(string name) =>
         name.Length == 20 + Extension.Length
         && name.EndsWith(Extension, StringComparison.Ordinal)
         && ulong.TryParse(name.AsSpan(0, 20), NumberStyles.None, CultureInfo.InvariantCulture, out var first)
@@ -60,7 +60,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         BinaryPrimitives.WriteUInt64LittleEndian(head.AsSpan(8), firstIndex.Value);
         BinaryPrimitives.WriteUInt64LittleEndian(head.AsSpan(16), previousTerm.Value);
         BinaryPrimitives.WriteUInt32LittleEndian(head.AsSpan(28), salt);
-        BinaryPrimitives.WriteUInt32LittleEndian(head.AsSpan(24), ChecksumOf(head));
+        BinaryPrimitives.WriteUInt32LittleEndian(head.AsSpan(24), ComputeChecksum(head));
         return head;
     }
 
@@ -71,7 +71,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
             bytes.Length < HeadBytes
             || !bytes.StartsWith("PRAETLOG"u8)
             || BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..]) != firstIndex.Value
-            || BinaryPrimitives.ReadUInt32LittleEndian(bytes[24..]) != ChecksumOf(bytes)
+            || BinaryPrimitives.ReadUInt32LittleEndian(bytes[24..]) != ComputeChecksum(bytes)
         )
         {
             return null;
@@ -81,7 +81,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
     }
 
     /// <summary>Reads the salt, even if the rest of the header is damaged.</summary>
-    public static uint SaltOf(ReadOnlySpan<byte> bytes) =>
+    public static uint ReadSalt(ReadOnlySpan<byte> bytes) =>
         bytes.Length < HeadBytes ? 0 : BinaryPrimitives.ReadUInt32LittleEndian(bytes[28..]);
 
     /// <summary>Records the offset of the next entry.</summary>
@@ -127,6 +127,6 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
     }
 
     /// <summary>Covers the header except for the checksum itself. A salt of zero is left out.</summary>
-    private static uint ChecksumOf(ReadOnlySpan<byte> head) =>
-        SaltOf(head) == 0 ? Checksum.Compute(head[..24]) : Checksum.Compute([.. head[..24], .. head[28..HeadBytes]]);
+    private static uint ComputeChecksum(ReadOnlySpan<byte> head) =>
+        ReadSalt(head) == 0 ? Checksum.Compute(head[..24]) : Checksum.Compute([.. head[..24], .. head[28..HeadBytes]]);
 }

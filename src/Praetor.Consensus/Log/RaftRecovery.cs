@@ -38,16 +38,16 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             {
                 What = string.Join("; ", [loss.What, .. skipped]),
             };
-            segments = await AcceptLossAsync(loss, GroupOf(segments, snapshot));
+            segments = await AcceptLossAsync(loss, RecoverConfiguration(segments, snapshot));
         }
 
         skipped.AddRange(segments.Gaps.Select(gap => gap.Reason));
         await MakeDurableAsync(segments);
-        var tail = TailOf(segments, snapshot);
+        var tail = BuildTail(segments, snapshot);
         if (segments.Segments.Count == 0 || IsReplacedBySnapshot(tail, snapshot))
         {
             segments = await ResetAsync(segments, snapshot);
-            tail = TailOf(segments, snapshot);
+            tail = BuildTail(segments, snapshot);
         }
         else if (segments.Gaps.Count > 0)
         {
@@ -62,7 +62,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
 
             // Cuts the space that this write has reserved: the log below appends at the end of the file.
             await MakeDurableAsync(segments);
-            tail = TailOf(segments, snapshot);
+            tail = BuildTail(segments, snapshot);
         }
 
         // A new server writes term 0 too, because it may store a leader's snapshot before the core writes a term
@@ -132,7 +132,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     }
 
     /// <summary>The configuration from peers.json, or else the newest readable configuration.</summary>
-    private ServerConfiguration GroupOf(RecoveredSegments segments, SnapshotMark snapshot) =>
+    private ServerConfiguration RecoverConfiguration(RecoveredSegments segments, SnapshotMark snapshot) =>
         PeersFile.Read(disk, _directory)
         ?? (
             segments.NewestConfiguration is { } entry && entry.Index > snapshot.ConfigurationIndex
@@ -177,7 +177,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         }
     }
 
-    private static LogTail TailOf(RecoveredSegments segments, SnapshotMark snapshot)
+    private static LogTail BuildTail(RecoveredSegments segments, SnapshotMark snapshot)
     {
         if (segments.Segments.Count == 0)
         {

@@ -12,7 +12,7 @@ internal static class RangeChecksum
 
     /// <summary>Null if the log does not have all entries of the range.</summary>
     /// <exception cref="StorageException">The disk fails, or an entry is damaged.</exception>
-    public static uint? Of(SegmentedLog log, (LogIndex First, LogIndex Last) range)
+    public static uint? Compute(SegmentedLog log, (LogIndex First, LogIndex Last) range)
     {
         var (checksum, next) = (uint.MaxValue, range.First);
         while (next <= range.Last)

@@ -74,7 +74,7 @@ internal static class SegmentRecovery
     public static RecoveredSegments Read(IDisk disk, string directory)
     {
         var found = new RecoveredSegments();
-        var firsts = disk.List(directory).Select(LogSegment.FirstIndexOf).OfType<LogIndex>().ToList();
+        var firsts = disk.List(directory).Select(LogSegment.ParseFirstIndex).OfType<LogIndex>().ToList();
         for (var at = 0; at < firsts.Count; at++)
         {
             var path = LogSegment.PathFor(directory, firsts[at]);
@@ -90,7 +90,7 @@ internal static class SegmentRecovery
     /// <summary>Truncates the log durably. It starts with the newest file, so that a crash leaves no gap.</summary>
     public static async ValueTask CutAsync(IDisk disk, string directory, CutTail cut)
     {
-        foreach (var name in disk.List(directory).Where(name => LogSegment.FirstIndexOf(name) is not null).Reverse())
+        foreach (var name in disk.List(directory).Where(name => LogSegment.ParseFirstIndex(name) is not null).Reverse())
         {
             var path = $"{directory}/{name}";
             if (string.CompareOrdinal(path, cut.Path) < 0)
@@ -123,7 +123,7 @@ internal sealed class SegmentReader(
     RecoveredSegments found
 )
 {
-    private readonly uint _salt = LogSegment.SaltOf(bytes);
+    private readonly uint _salt = LogSegment.ReadSalt(bytes);
 
     public void Read()
     {

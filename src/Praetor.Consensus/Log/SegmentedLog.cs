@@ -400,7 +400,7 @@ internal sealed class SegmentedLog : IDisposable
         var last = LogIndex.Min(lastMax, segment.LastIndex);
         using var file = _disk.OpenRead(segment.Path);
         var end = segment.FindOffset(last.Next) ?? (int)file.Length;
-        var limit = Math.Min(end, start + Math.Max(bytesMax, EndOf(segment, from, end) - start));
+        var limit = Math.Min(end, start + Math.Max(bytesMax, FindEnd(segment, from, end) - start));
         var bytes = new byte[limit - start];
         var available = bytes.AsSpan(0, file.ReadAt(start, bytes));
         var used = 0;
@@ -429,5 +429,5 @@ internal sealed class SegmentedLog : IDisposable
         return used;
     }
 
-    private static int EndOf(LogSegment segment, LogIndex index, int end) => segment.FindOffset(index.Next) ?? end;
+    private static int FindEnd(LogSegment segment, LogIndex index, int end) => segment.FindOffset(index.Next) ?? end;
 }

@@ -36,7 +36,7 @@ internal sealed class RaftTransport(TransportOptions options)
             return;
         }
 
-        if (AddressOf(request.To, group) is { } address)
+        if (FindAddress(request.To, group) is { } address)
         {
             LinkTo(request.To, address).Send(request);
         }
@@ -44,12 +44,12 @@ internal sealed class RaftTransport(TransportOptions options)
 
     /// <summary>Sends the newest snapshot in the background. The core receives the result as an input.</summary>
     public void SendSnapshot(SnapshotSend send, ServerConfiguration group) =>
-        Start(stopping => options.Snapshots.SendAsync(send, AddressOf(send.Peer, group), group, stopping));
+        Start(stopping => options.Snapshots.SendAsync(send, FindAddress(send.Peer, group), group, stopping));
 
     /// <summary>A leader has closed a connection to this server. May be called from any thread.</summary>
     public void LeaderDisconnected(ServerId leader, Term term, ServerConfiguration group)
     {
-        if (AddressOf(leader, group) is { } address)
+        if (FindAddress(leader, group) is { } address)
         {
             Start(stopping => options.LeaderProbe.RunAsync(leader, term, address, stopping));
         }
@@ -118,7 +118,7 @@ internal sealed class RaftTransport(TransportOptions options)
     /// Prefers gossip's address for a live server, because gossip learns of a move first. For a failed server, gossip
     /// keeps an old address, and the configuration may have a newer one.
     /// </summary>
-    private string? AddressOf(ServerId server, ServerConfiguration group)
+    private string? FindAddress(ServerId server, ServerConfiguration group)
     {
         var configured = group.Find(server)?.Address;
         return options.Peers?.Find(server, configured) is { } peer && (peer.IsAlive || configured is null)

@@ -17,7 +17,7 @@ internal sealed class AddressAnswers
     public int Count => _addresses.Count;
 
     /// <summary>The addresses as separate records, for a response that follows a CNAME.</summary>
-    public IEnumerable<Record> Records => _addresses.Select(RecordOf);
+    public IEnumerable<Record> Records => _addresses.Select(BuildRecord);
 
     public void Clear() => _addresses.Clear();
 
@@ -33,7 +33,7 @@ internal sealed class AddressAnswers
     public void Write(ref MessageWriter writer, ReadOnlySpan<byte> asked, int count) =>
         writer.AddressRecords(asked, _ttl, CollectionsMarshal.AsSpan(_addresses)[..count]);
 
-    private Record RecordOf(uint address)
+    private Record BuildRecord(uint address)
     {
         var data = new byte[sizeof(uint)];
         BinaryPrimitives.WriteUInt32BigEndian(data, address);

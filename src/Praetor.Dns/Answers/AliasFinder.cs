@@ -57,7 +57,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     {
         // The response prefers the hosts that are resolved here, so choose them at random. A prepared query has ordered
         // its instances already.
-        var addresses = AddressesOf(found, question.Zone, type).Where(static it => it.HostName is not null).ToArray();
+        var addresses = ListAddresses(found, question.Zone, type).Where(static it => it.HostName is not null).ToArray();
         if (question.Lookup is not Lookup.Query)
         {
             new Random(seed).Shuffle(addresses);
@@ -69,7 +69,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         {
             if (address.HostName is { } host && finding.Count < HostsMax && !finding.ContainsKey(address.Text))
             {
-                finding[address.Text] = RecordsOfAsync(host, type, path, cancellationToken);
+                finding[address.Text] = ResolveRecordsAsync(host, type, path, cancellationToken);
             }
         }
 
@@ -86,7 +86,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         };
     }
 
-    private static IEnumerable<CatalogAddress> AddressesOf(Found found, Zone zone, RecordType type)
+    private static IEnumerable<CatalogAddress> ListAddresses(Found found, Zone zone, RecordType type)
     {
         if (found.Node is { } node)
         {
@@ -99,7 +99,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         }
     }
 
-    private async Task<IReadOnlyList<Record>> RecordsOfAsync(
+    private async Task<IReadOnlyList<Record>> ResolveRecordsAsync(
         byte[] host,
         RecordType type,
         IReadOnlyList<byte[]> path,
@@ -149,7 +149,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         CancellationToken cancellationToken
     )
     {
-        var question = OutgoingQuery.Of(host, RecordType.A);
+        var question = OutgoingQuery.Build(host, RecordType.A);
         var reply = await recursors.AskAsync(question, Transport.Udp, zones.Settings, cancellationToken);
         return reply is null
             ? []

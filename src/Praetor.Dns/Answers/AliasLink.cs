@@ -31,7 +31,7 @@ internal sealed class AliasLink(IServerLink link) : IServerLink
         try
         {
             var result = length < RepliesLengthMax ? await link.CallAsync(method, request, cancellationToken) : TooLong;
-            length += result.TryGet(out var reply, out _) ? method.ReplyCodec.LengthOf(reply) : 0;
+            length += result.TryGet(out var reply, out _) ? method.ReplyCodec.MeasureLength(reply) : 0;
             return result;
         }
         finally

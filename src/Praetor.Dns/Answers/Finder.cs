@@ -41,7 +41,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     {
         var found = await FindInstancesAsync(lookup.Request, cancellationToken);
         return found.Instances is { } instances
-            ? FoundOf([.. instances.Select(it => AtPort(it, lookup.PortName)).OfType<CheckServiceNode>()])
+            ? ToFound([.. instances.Select(it => AtPort(it, lookup.PortName)).OfType<CheckServiceNode>()])
             : found;
     }
 
@@ -74,10 +74,10 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
         CancellationToken cancellationToken
     ) =>
         (await CallAsync(HealthMethods.ServiceNodes, request, cancellationToken)).TryGet(out var reply, out var error)
-            ? FoundOf(InstanceFilter.ByHealth(reply.Nodes, request.HealthFilterType))
+            ? ToFound(InstanceFilter.ByHealth(reply.Nodes, request.HealthFilterType))
             : new Found(ToCode(error));
 
-    private static Found FoundOf(IReadOnlyList<CheckServiceNode>? instances) =>
+    private static Found ToFound(IReadOnlyList<CheckServiceNode>? instances) =>
         new(instances is { Count: > 0 } ? ResponseCode.NoError : ResponseCode.NameError, instances);
 
     private async ValueTask<Found> ExecuteAsync(
@@ -99,7 +99,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
                 reply.Nodes,
                 Ttl: GoDuration.TryParse(reply.Dns.Ttl, out var ttl, out _)
                     ? (uint)Math.Clamp(ttl.ToTimeSpan().TotalSeconds, 0, int.MaxValue)
-                    : zones.TtlOf(reply.Service)
+                    : zones.FindTtl(reply.Service)
             )
             : new Found(ToCode(error));
     }

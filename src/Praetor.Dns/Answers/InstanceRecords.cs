@@ -23,7 +23,7 @@ internal sealed class InstanceRecords
         SrvAddress = (OwnAddresses ?? Node.Addresses).Default;
         SrvHead = new byte[6];
         BinaryPrimitives.WriteUInt16BigEndian(SrvHead, Priority);
-        BinaryPrimitives.WriteUInt16BigEndian(SrvHead.AsSpan(2), WeightOf(service.Weights, instance.Checks));
+        BinaryPrimitives.WriteUInt16BigEndian(SrvHead.AsSpan(2), ComputeWeight(service.Weights, instance.Checks));
         BinaryPrimitives.WriteUInt16BigEndian(SrvHead.AsSpan(4), (ushort)Math.Clamp(port, 0, ushort.MaxValue));
         var isNodeAddress = OwnAddresses is null && !Node.IsTranslated;
         Target = SrvAddress.HostName ?? (isNodeAddress ? Node.Name : AddressName(zone, node));
@@ -61,7 +61,7 @@ internal sealed class InstanceRecords
             : null;
 
     /// <summary>The weight for the worst of its checks.</summary>
-    private static ushort WeightOf(Weights? weights, IReadOnlyList<HealthCheck>? checks)
+    private static ushort ComputeWeight(Weights? weights, IReadOnlyList<HealthCheck>? checks)
     {
         var weight = weights?.Passing ?? 1;
         foreach (var check in checks ?? [])

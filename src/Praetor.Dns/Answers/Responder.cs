@@ -110,7 +110,7 @@ internal sealed class Responder(
         }
 
         // Only prepared queries use the client's address, so other lookups skip formatting it.
-        var source = question.Lookup is Lookup.Query ? ClientAddress.Of(query.ClientSubnet, client) : "";
+        var source = question.Lookup is Lookup.Query ? ClientAddress.Format(query.ClientSubnet, client) : "";
         var finding = _finder.FindAsync(question.Lookup, source, cancellationToken);
         if (question.Lookup is Lookup.Reverse && _settings.Recursors.Count > 0)
         {
@@ -264,7 +264,7 @@ internal sealed class Responder(
     /// </remarks>
     private void AddOwner(Question question, in Found found)
     {
-        if (OwnerNameOf(question.Zone, found) is { } name)
+        if (BuildOwnerName(question.Zone, found) is { } name)
         {
             _plan.Add(new Record(RecordType.Ptr, 0, null, Name: name));
         }
@@ -282,7 +282,7 @@ internal sealed class Responder(
         }
     }
 
-    private byte[]? OwnerNameOf(Zone zone, in Found found)
+    private byte[]? BuildOwnerName(Zone zone, in Found found)
     {
         if (found.Node is { } node)
         {

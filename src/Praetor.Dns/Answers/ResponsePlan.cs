@@ -79,7 +79,7 @@ internal sealed class ResponsePlan
     public void AddAlias(CatalogAddress host, uint ttl, in Found found, bool keepsTtls)
     {
         Add(new Record(RecordType.Cname, ttl, null, Name: host.HostName));
-        foreach (var record in RecordsOf(host, found))
+        foreach (var record in FindHostRecords(host, found))
         {
             Add(keepsTtls ? record : record with { Ttl = ttl });
         }
@@ -88,7 +88,7 @@ internal sealed class ResponsePlan
     /// <summary>Adds a host's records as additional records of the last answer record.</summary>
     public void AddHostExtras(CatalogAddress host, uint ttl, in Found found)
     {
-        foreach (var record in RecordsOf(host, found))
+        foreach (var record in FindHostRecords(host, found))
         {
             AddExtra(record with { Ttl = ttl });
         }
@@ -106,7 +106,7 @@ internal sealed class ResponsePlan
         HasFreeExtras = true;
     }
 
-    private IReadOnlyList<Record> RecordsOf(CatalogAddress host, in Found found)
+    private IReadOnlyList<Record> FindHostRecords(CatalogAddress host, in Found found)
     {
         LacksHosts |= found.Hosts is null;
         return found.Hosts?.GetValueOrDefault(host.Text) ?? [];

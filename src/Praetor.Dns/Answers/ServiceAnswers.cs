@@ -100,7 +100,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
 
             if (address.Data is { } data)
             {
-                if (IsAddressFor(type, address.Type) && _addresses.Add(KeyOf(data)))
+                if (IsAddressFor(type, address.Type) && _addresses.Add(ToKey(data)))
                 {
                     plan.Add(new Record(address.Type, ttl, null, data));
                 }
@@ -128,7 +128,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
     /// <summary>
     /// Returns a key for removing duplicates. An IPv4 key can collide only with an address in <c>::/96</c>.
     /// </summary>
-    private static UInt128 KeyOf(byte[] address) =>
+    private static UInt128 ToKey(byte[] address) =>
         address.Length == 4
             ? BinaryPrimitives.ReadUInt32BigEndian(address)
             : BinaryPrimitives.ReadUInt128BigEndian(address);

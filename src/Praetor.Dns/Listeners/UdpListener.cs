@@ -24,7 +24,7 @@ internal sealed partial class UdpListener(
     public const int PacketMax = 65535;
 
     // Only the listener thread uses these fields.
-    private readonly WildcardSocket? _wildcard = WildcardSocket.Of(socket);
+    private readonly WildcardSocket? _wildcard = WildcardSocket.TryWrap(socket);
     private Responder _responder = responders.Create();
 
     // Cancels the next lookup. It is reused until a query has to wait, so other queries allocate no source.
@@ -33,7 +33,7 @@ internal sealed partial class UdpListener(
     // Guards _pendingResponse, _laterWildcard and _laterResponder, which all asynchronous responses share.
     private readonly Lock _laterGate = new();
     private readonly byte[] _pendingResponse = new byte[PacketMax];
-    private readonly WildcardSocket? _laterWildcard = WildcardSocket.Of(socket);
+    private readonly WildcardSocket? _laterWildcard = WildcardSocket.TryWrap(socket);
     private Responder _laterResponder = responders.Create();
 
     /// <summary>Answers until the socket is closed.</summary>

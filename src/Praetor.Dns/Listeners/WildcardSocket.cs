@@ -51,7 +51,7 @@ internal sealed partial class WildcardSocket
     }
 
     /// <summary>Null for a socket that is bound to one address, and on other systems than Linux.</summary>
-    public static WildcardSocket? Of(Socket socket) =>
+    public static WildcardSocket? TryWrap(Socket socket) =>
         OperatingSystem.IsLinux() && socket.LocalEndPoint is IPEndPoint { Address: var bound } && bound.IsUnspecified()
             ? new(socket)
             : null;

@@ -11,7 +11,7 @@ internal static class OutgoingQuery
     /// <summary>Builds a query with the ID 0.</summary>
     /// <param name="name">The name in wire format.</param>
     /// <param name="type">The query type.</param>
-    public static byte[] Of(ReadOnlySpan<byte> name, RecordType type)
+    public static byte[] Build(ReadOnlySpan<byte> name, RecordType type)
     {
         var message = new byte[QueryMessage.HeaderLength + name.Length + 4];
         BinaryPrimitives.WriteUInt16BigEndian(message.AsSpan(2), RecursionDesired);

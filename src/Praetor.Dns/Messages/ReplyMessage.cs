@@ -9,7 +9,7 @@ internal static class ReplyMessage
     private const ushort CodeMask = 0x000F;
     private const int RecordHeadLength = 10;
 
-    public static ResponseCode CodeOf(ReadOnlySpan<byte> message) =>
+    public static ResponseCode ReadCode(ReadOnlySpan<byte> message) =>
         (ResponseCode)(BinaryPrimitives.ReadUInt16BigEndian(message[2..]) & CodeMask);
 
     /// <summary>Whether a message is the response to a query: it has the same ID and question, ignoring case.</summary>
@@ -32,7 +32,7 @@ internal static class ReplyMessage
         && message[..2].SequenceEqual(question[..2])
         && (BinaryPrimitives.ReadUInt16BigEndian(message[2..]) & ResponseFlag) != 0
         && BinaryPrimitives.ReadUInt16BigEndian(message[4..]) == 0
-        && CodeOf(message) is not (ResponseCode.NoError or ResponseCode.NameError);
+        && ReadCode(message) is not (ResponseCode.NoError or ResponseCode.NameError);
 
     /// <summary>Where the records begin.</summary>
     /// <param name="message">A message that <see cref="Answers"/> a question.</param>
@@ -46,14 +46,14 @@ internal static class ReplyMessage
 
     /// <summary>The records of all sections, up to the first that cannot be read.</summary>
     /// <param name="message">A message that <see cref="Answers"/> a question.</param>
-    public static IReadOnlyList<Record> All(ReadOnlySpan<byte> message) => Read(message, CountOf(message));
+    public static IReadOnlyList<Record> All(ReadOnlySpan<byte> message) => Read(message, CountRecords(message));
 
     /// <summary>The records of all sections; null if one cannot be read.</summary>
     /// <param name="message">A message that <see cref="Answers"/> a question.</param>
     public static IReadOnlyList<Record>? Whole(ReadOnlySpan<byte> message) =>
-        All(message) is var records && records.Count == CountOf(message) ? records : null;
+        All(message) is var records && records.Count == CountRecords(message) ? records : null;
 
-    private static int CountOf(ReadOnlySpan<byte> message) =>
+    private static int CountRecords(ReadOnlySpan<byte> message) =>
         BinaryPrimitives.ReadUInt16BigEndian(message[6..])
         + BinaryPrimitives.ReadUInt16BigEndian(message[8..])
         + BinaryPrimitives.ReadUInt16BigEndian(message[10..]);
@@ -81,7 +81,7 @@ internal static class ReplyMessage
         var head = message[position..];
         var type = (RecordType)BinaryPrimitives.ReadUInt16BigEndian(head);
         var (start, length) = (position + RecordHeadLength, (int)BinaryPrimitives.ReadUInt16BigEndian(head[8..]));
-        var (front, names) = LayoutOf(type, length);
+        var (front, names) = GetLayout(type, length);
         position = start + length;
         if (position > message.Length || front > length || (names == 0 && front != length))
         {
@@ -108,7 +108,7 @@ internal static class ReplyMessage
     /// How many bytes of a type's data come before its names, and how many names follow that may be compressed (RFC
     /// 3597 section 4).
     /// </summary>
-    private static (int Front, int Names) LayoutOf(RecordType type, int length) =>
+    private static (int Front, int Names) GetLayout(RecordType type, int length) =>
         (ushort)type switch
         {
             (ushort)RecordType.A => (4, 0),

@@ -29,7 +29,7 @@ public static class MulticastLookup
     )
     {
         var name = DnsName.FromText(service) ?? throw new FormatException($"{service} is not a valid DNS name");
-        var question = OutgoingQuery.Of(name, RecordType.Ptr);
+        var question = OutgoingQuery.Build(name, RecordType.Ptr);
         // The source port is not 5353, so responders reply to this socket by unicast.
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
         await socket.SendToAsync(question, group, cancellationToken);

@@ -15,10 +15,10 @@ internal static class ClientAddress
     /// <summary>The address as text.</summary>
     /// <param name="subnet">The client subnet option; empty without one.</param>
     /// <param name="sender">The other end of the socket.</param>
-    public static string Of(ReadOnlySpan<byte> subnet, SocketAddress sender) =>
-        (OfSubnet(subnet) ?? OfSender(sender)).ToString();
+    public static string Format(ReadOnlySpan<byte> subnet, SocketAddress sender) =>
+        (FromSubnet(subnet) ?? FromSender(sender)).ToString();
 
-    private static IPAddress? OfSubnet(ReadOnlySpan<byte> subnet)
+    private static IPAddress? FromSubnet(ReadOnlySpan<byte> subnet)
     {
         var length =
             subnet.Length <= HeadLength
@@ -41,7 +41,7 @@ internal static class ClientAddress
         return new IPAddress(address);
     }
 
-    private static IPAddress OfSender(SocketAddress sender)
+    private static IPAddress FromSender(SocketAddress sender)
     {
         var any = sender.Family == AddressFamily.InterNetwork ? IPAddress.Any : IPAddress.IPv6Any;
         var address = ((IPEndPoint)new IPEndPoint(any, 0).Create(sender)).Address;

@@ -19,7 +19,7 @@ internal sealed class QuestionReader(Zones zones)
         lower = lower[..query.Name.Length];
         DnsName.ToLower(query.Name, lower);
 
-        var hash = HashOf(lower, query.Type);
+        var hash = ComputeHash(lower, query.Type);
         ref var slot = ref _slots[hash % SlotCount];
         if (slot is { } known && known.Type == query.Type && lower.SequenceEqual(known.Name))
         {
@@ -31,7 +31,7 @@ internal sealed class QuestionReader(Zones zones)
         return question;
     }
 
-    private static uint HashOf(ReadOnlySpan<byte> name, RecordType type)
+    private static uint ComputeHash(ReadOnlySpan<byte> name, RecordType type)
     {
         var hash = 2166136261 ^ (uint)type;
         foreach (var letter in name)

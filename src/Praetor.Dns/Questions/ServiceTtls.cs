@@ -25,7 +25,7 @@ internal sealed class ServiceTtls
     }
 
     /// <summary>Seconds; 0 where nothing is configured.</summary>
-    public uint Of(string service)
+    public uint Find(string service)
     {
         if (_exact.TryGetValue(service, out var ttl))
         {

@@ -29,7 +29,7 @@ internal sealed class Zones
     public Question? Read(ReadOnlySpan<byte> name, RecordType type)
     {
         // A configured domain such as consul.home.arpa (RFC 8375) wins over reverse lookups.
-        var zone = ZoneOf(name);
+        var zone = FindZone(name);
         if (DnsName.IndexOfZone(name, Arpa) is var arpaAt and >= 0 && !(zone?.Name.Length > Arpa.Length))
         {
             var reversed = DnsName.Labels(name[..arpaAt]);
@@ -54,12 +54,12 @@ internal sealed class Zones
             zone,
             authority,
             lookup,
-            lookup is Lookup.Service service ? TtlOf(service.Request.ServiceName) : 0
+            lookup is Lookup.Service service ? FindTtl(service.Request.ServiceName) : 0
         );
     }
 
     /// <summary>Returns the TTL of a service's records, in seconds.</summary>
-    public uint TtlOf(string service) => _ttls.Of(service);
+    public uint FindTtl(string service) => _ttls.Find(service);
 
     private Lookup ReadBelow(ReadOnlySpan<byte> front, RecordType type) =>
         type switch
@@ -70,7 +70,7 @@ internal sealed class Zones
         };
 
     /// <summary>Returns the most specific zone that contains the name, or null.</summary>
-    private Zone? ZoneOf(ReadOnlySpan<byte> name)
+    private Zone? FindZone(ReadOnlySpan<byte> name)
     {
         var isMain = DnsName.IndexOfZone(name, _main.Name) >= 0;
         if (_alternative is not { } other || DnsName.IndexOfZone(name, other.Name) < 0)

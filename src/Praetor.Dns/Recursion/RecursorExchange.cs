@@ -64,7 +64,7 @@ internal static class RecursorExchange
 
             if (ReplyMessage.IsErrorWithoutQuestion(buffer.Span[..length], question.Span))
             {
-                throw new IOException($"the recursor responded with the error {ReplyMessage.CodeOf(buffer.Span)}");
+                throw new IOException($"the recursor responded with the error {ReplyMessage.ReadCode(buffer.Span)}");
             }
         }
     }

@@ -93,7 +93,7 @@ internal sealed partial class Recursors(DnsSeams seams)
         try
         {
             var response = await RecursorExchange.AskAsync(server, sent, transport, seams.Descriptors, ended.Token);
-            var code = ReplyMessage.CodeOf(response);
+            var code = ReplyMessage.ReadCode(response);
             if (code is ResponseCode.NoError or ResponseCode.NameError)
             {
                 question.AsSpan(0, sizeof(ushort)).CopyTo(response);

@@ -14,7 +14,7 @@ public sealed record AwsPrincipal
     /// <summary>
     /// Parses an ARN. Returns null for other principals, such as an account's root or a federated user.
     /// </summary>
-    public static AwsPrincipal? Of(string arn)
+    public static AwsPrincipal? Parse(string arn)
     {
         if (arn.Split(':', 6) is not ["arn", var partition, "iam" or "sts", _, var account, var resource])
         {

@@ -50,7 +50,7 @@ public sealed class AwsResponse
     }
 
     /// <summary>Returns the action's result element, or null if this is the response to another action.</summary>
-    public AwsResponse? ResultOf(string action) => Child($"{action}Response")?.Child($"{action}Result");
+    public AwsResponse? FindResult(string action) => Child($"{action}Response")?.Child($"{action}Result");
 
     public AwsResponse? Child(string name) => _children.Find(child => child._name == name);
 

@@ -86,7 +86,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         using var late = new CancellationTokenSource(AttemptMax, time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         var began = time.GetUtcNow();
-        var name = BackupName.Of(began);
+        var name = BackupName.Format(began);
         var cause = "";
         var keysHash = HashKeys();
 
@@ -135,7 +135,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     /// </summary>
     private DateTimeOffset DueAfter(GoodBackup? last) =>
         last is not null
-        && last.Address == plan.Place.GetAddress(BackupName.Of(last.Time))
+        && last.Address == plan.Place.GetAddress(BackupName.Format(last.Time))
         && last.Time <= time.GetUtcNow()
             ? last.Time + plan.Interval
             : time.GetUtcNow();
@@ -171,7 +171,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             await VerifyAsync(name, cancellationToken);
             if (SealIdentity(hash) is { } identity)
             {
-                await WriteIdentityAsync(BackupName.IdentityOf(name), identity, cancellationToken);
+                await WriteIdentityAsync(BackupName.FormatIdentityName(name), identity, cancellationToken);
             }
         }
         catch (Exception unverified)
@@ -224,7 +224,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     /// <summary>Deletes the identity file first, because no later attempt would find it without its snapshot.</summary>
     private async Task DeleteAsync(string name, CancellationToken cancellationToken)
     {
-        await store.DeleteAsync(BackupName.IdentityOf(name), cancellationToken);
+        await store.DeleteAsync(BackupName.FormatIdentityName(name), cancellationToken);
         await store.DeleteAsync(name, cancellationToken);
     }
 

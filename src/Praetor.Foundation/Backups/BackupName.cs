@@ -12,14 +12,14 @@ public static class BackupName
     private const string Suffix = ".snap";
     private const string IdentitySuffix = ".identity";
 
-    public static string Of(DateTimeOffset taken) =>
+    public static string Format(DateTimeOffset taken) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"{Prefix}{(taken - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick:D19}{Suffix}"
         );
 
     /// <summary>The name of the file that holds the cluster's encrypted identity beside a snapshot.</summary>
-    public static string IdentityOf(string snapshot) => snapshot + IdentitySuffix;
+    public static string FormatIdentityName(string snapshot) => snapshot + IdentitySuffix;
 
     /// <summary>Like <see cref="ParseTime"/>, but also accepts the name of an identity file.</summary>
     public static DateTimeOffset? TimeOfAnyFile(string name) =>

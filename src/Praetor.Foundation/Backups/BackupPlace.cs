@@ -53,7 +53,7 @@ public sealed record BackupPlace
             };
 
     /// <summary>Returns a copy that has the access key of <c>other</c>.</summary>
-    public BackupPlace WithKeyOf(BackupPlace other) =>
+    public BackupPlace WithKeyFrom(BackupPlace other) =>
         this with
         {
             AccessKeyId = other.AccessKeyId,

@@ -27,9 +27,9 @@ public abstract record ValueShape
 
     public static ValueShape Whole(long min, ulong max) => new WholeShape(min, max);
 
-    public static ValueShape ListOf(ValueShape element) => new ListShape(element);
+    public static ValueShape CreateList(ValueShape element) => new ListShape(element);
 
-    public static ValueShape MapOf(ValueShape element) => new MapShape(element);
+    public static ValueShape CreateMap(ValueShape element) => new MapShape(element);
 }
 
 /// <summary>A record with the fields that a text may set.</summary>

@@ -39,9 +39,9 @@ public static class UntypedValue
     /// The reverse of <see cref="Map"/>, for <see cref="WeakDecoder"/>. The members keep their order.
     /// </summary>
     public static ObjectNode ToObject(IEnumerable<KeyValuePair<string, object?>> map) =>
-        new(default, [.. map.Select(static pair => new ObjectEntry(pair.Key, default, NodeOf(pair.Value)))]);
+        new(default, [.. map.Select(static pair => new ObjectEntry(pair.Key, default, ToNode(pair.Value)))]);
 
-    private static ValueNode NodeOf(object? value) =>
+    private static ValueNode ToNode(object? value) =>
         value switch
         {
             string text => new TextNode(default, text),
@@ -52,7 +52,7 @@ public static class UntypedValue
                 value as long?
             ),
             IReadOnlyDictionary<string, object?> map => ToObject(map),
-            IReadOnlyList<object?> list => new ListNode(default, [.. list.Select(NodeOf)]),
+            IReadOnlyList<object?> list => new ListNode(default, [.. list.Select(ToNode)]),
             _ => new NullNode(default),
         };
 }

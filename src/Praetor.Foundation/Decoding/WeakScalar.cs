@@ -14,14 +14,14 @@ internal static class WeakScalar
         error = "";
         switch (shape)
         {
-            case TextShape when TextOf(node) is { } text:
+            case TextShape when ToText(node) is { } text:
                 return Encode(text, static (ref writer, value) => writer.WriteString(value));
             case BooleanShape when node is TruthNode or NumberNode or TextNode:
-                return BooleanOf(node, path, ref error) is { } boolean
+                return ToBoolean(node, path, ref error) is { } boolean
                     ? Encode(boolean, static (ref writer, value) => writer.WriteBoolean(value))
                     : null;
             case RealShape when node is TruthNode or NumberNode or TextNode:
-                return RealOf(node, path, ref error) is { } real
+                return ToReal(node, path, ref error) is { } real
                     ? Encode(real, static (ref writer, value) => writer.WriteDouble(value))
                     : null;
             case DurationShape when node is TextNode text:
@@ -37,12 +37,12 @@ internal static class WeakScalar
             case TimeShape when node is TextNode text && GoTime.TryParse(text.Text, out var time):
                 return Encode(time, static (ref writer, value) => writer.WriteTime(value));
             case WholeShape whole when node is TruthNode or NumberNode or TextNode:
-                return WholeOf(node, whole, path, ref error) is { } number
+                return ToWhole(node, whole, path, ref error) is { } number
                     ? Encode(number, static (ref writer, value) => writer.WriteInt64(value))
                     : null;
             default:
                 error =
-                    $"'{path}' expected type '{GoTypeOf(shape)}', got unconvertible type '{node.GoType}', value: '{GoValue.Show(node)}'";
+                    $"'{path}' expected type '{GetGoType(shape)}', got unconvertible type '{node.GoType}', value: '{GoValue.Show(node)}'";
                 return null;
         }
     }
@@ -55,16 +55,16 @@ internal static class WeakScalar
         return output.WrittenSpan.ToArray();
     }
 
-    private static string? TextOf(ValueNode node) =>
+    private static string? ToText(ValueNode node) =>
         node switch
         {
             TruthNode truth => truth.Value ? "1" : "0",
-            NumberNode { Whole: null, Value: var real } when double.IsFinite(real) => JsonNumber.TextOf(real),
+            NumberNode { Whole: null, Value: var real } when double.IsFinite(real) => JsonNumber.Format(real),
             TextNode or NumberNode => GoValue.Show(node),
             _ => null,
         };
 
-    private static bool? BooleanOf(ValueNode node, string path, ref string error)
+    private static bool? ToBoolean(ValueNode node, string path, ref string error)
     {
         if (node is not TextNode { Text: var text })
         {
@@ -81,7 +81,7 @@ internal static class WeakScalar
         return null;
     }
 
-    private static double? RealOf(ValueNode node, string path, ref string error)
+    private static double? ToReal(ValueNode node, string path, ref string error)
     {
         if (node is not TextNode { Text: var text })
         {
@@ -101,7 +101,7 @@ internal static class WeakScalar
     }
 
     /// <summary>A fraction is cut off. Numbers above 2^53 have lost digits in JSON already.</summary>
-    private static long? WholeOf(ValueNode node, WholeShape shape, string path, ref string error)
+    private static long? ToWhole(ValueNode node, WholeShape shape, string path, ref string error)
     {
         var value = node is TruthNode { Value: true } ? 1L : 0L;
         if (
@@ -127,7 +127,7 @@ internal static class WeakScalar
         return null;
     }
 
-    private static string GoTypeOf(ValueShape shape) =>
+    private static string GetGoType(ValueShape shape) =>
         shape switch
         {
             TextShape => "string",

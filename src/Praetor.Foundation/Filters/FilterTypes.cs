@@ -22,16 +22,16 @@ public static class FilterTypes
                     : fault
         );
 
-    public static FilterType<IReadOnlyList<T>?> ListOf<T>(FilterType<T> element) => new ListFilterType<T>(element);
+    public static FilterType<IReadOnlyList<T>?> CreateList<T>(FilterType<T> element) => new ListFilterType<T>(element);
 
-    public static FilterType<IReadOnlyDictionary<string, T>?> MapOf<T>(FilterType<T> value) =>
+    public static FilterType<IReadOnlyDictionary<string, T>?> CreateMap<T>(FilterType<T> value) =>
         new MapFilterType<T>(value);
 
     /// <summary>
     /// A map in which a missing key is compared as the value <paramref name="missing"/>, except that it matches no
     /// pattern.
     /// </summary>
-    public static FilterType<IReadOnlyDictionary<string, T>?> MapOf<T>(FilterType<T> value, T missing) =>
+    public static FilterType<IReadOnlyDictionary<string, T>?> CreateMap<T>(FilterType<T> value, T missing) =>
         new MapFilterType<T>(value, () => missing);
 
     /// <summary>A record with the fields that can be selected.</summary>

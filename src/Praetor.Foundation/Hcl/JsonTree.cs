@@ -63,7 +63,7 @@ public static class JsonTree
 
     private static ValueNode Value(ref Utf8JsonReader reader, Positions positions)
     {
-        var position = positions.Of(reader.TokenStartIndex);
+        var position = positions.Locate(reader.TokenStartIndex);
         return reader.TokenType switch
         {
             JsonTokenType.StartObject => Object(ref reader, position, positions),
@@ -80,7 +80,7 @@ public static class JsonTree
         var entries = new List<ObjectEntry>();
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
-            var keyPosition = positions.Of(reader.TokenStartIndex);
+            var keyPosition = positions.Locate(reader.TokenStartIndex);
             var key = JsonText.Read(ref reader);
             reader.Read();
             entries.Add(new ObjectEntry(key, keyPosition, Value(ref reader, positions)));
@@ -112,7 +112,7 @@ public static class JsonTree
         private int _column = 1;
         private int _offset;
 
-        public TextPosition Of(long offset)
+        public TextPosition Locate(long offset)
         {
             var passed = utf8.AsSpan(_offset, (int)offset - _offset);
             if (passed.LastIndexOf((byte)'\n') is >= 0 and var lineEnd)

@@ -21,10 +21,10 @@ public enum ClientLevel
 /// <param name="Name">The accessor ID of the client's token, or the client's <see cref="IPAddress"/>.</param>
 public readonly record struct ClientId(object Name, ClientLevel Level)
 {
-    public static ClientId OfToken(string accessorId) => new(accessorId, ClientLevel.Normal);
+    public static ClientId FromToken(string accessorId) => new(accessorId, ClientLevel.Normal);
 
     /// <param name="address">Null for a Unix socket, whose clients count as local.</param>
-    public static ClientId OfAddress(IPAddress? address, ClientLevel level = ClientLevel.Normal) =>
+    public static ClientId FromAddress(IPAddress? address, ClientLevel level = ClientLevel.Normal) =>
         new(address ?? IPAddress.Loopback, level);
 
     public override string ToString() =>

@@ -25,13 +25,13 @@ public readonly record struct DecodedSize(long Values, long Records)
     /// The memory of a reply with its texts. A server sends all fields of a record, so half of the values are names,
     /// which are not kept.
     /// </summary>
-    public long OfReply(long length) => (sizeof(char) * length) + (Values / 2 * ValueBytes);
+    public long EstimateReplyBytes(long length) => (sizeof(char) * length) + (Values / 2 * ValueBytes);
 
     /// <summary>
     /// Counts punctuation, even inside strings. Lists count as records, because config entries accept an empty list in
     /// place of a record.
     /// </summary>
-    public static DecodedSize OfJson(ReadOnlySpan<byte> json) =>
+    public static DecodedSize FromJson(ReadOnlySpan<byte> json) =>
         new(
             json.CountAny(",:["u8),
             Math.Min(json.CountAny("{["u8) + json.Count("null"u8), (long)RecordsPerElementMax * json.Count((byte)','))

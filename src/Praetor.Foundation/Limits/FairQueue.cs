@@ -65,7 +65,7 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     internal ExecutionSlots ReadSlots { get; } = new(processors + SpareSlots);
 
     /// <summary>A queue for the processors and the memory of this process.</summary>
-    public static FairQueue OfProcess(
+    public static FairQueue CreateForProcess(
         TimeProvider time,
         Func<string, IPAddress?, ClientId>? identify = null,
         Action<string>? recognize = null
@@ -77,7 +77,7 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
         };
 
     public QueueClient GetClient(string token, IPAddress? address) =>
-        GetClient(Identify?.Invoke(token, address) ?? ClientId.OfAddress(address));
+        GetClient(Identify?.Invoke(token, address) ?? ClientId.FromAddress(address));
 
     public QueueClient GetClient(ClientId id) =>
         _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.ChooseSlots(key.Level)), this);
@@ -85,7 +85,7 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     /// <summary>Charges an address for a new connection or RPC stream.</summary>
     /// <returns>Null if there is no room. The caller then closes the connection.</returns>
     public MemoryLease? TryLeaseConnection(IPAddress? address, int bytes) =>
-        GetClient(ClientId.OfAddress(address)).TryLease(RequestKind.Connection, bytes);
+        GetClient(ClientId.FromAddress(address)).TryLease(RequestKind.Connection, bytes);
 
     /// <summary>Like <see cref="TryLeaseConnection"/>, for code whose connection is closed by an exception.</summary>
     /// <exception cref="IOException">There is no room.</exception>

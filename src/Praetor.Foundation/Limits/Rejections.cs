@@ -35,5 +35,5 @@ public static class Rejections
     public static void Count(RejectionReason reason) => Interlocked.Increment(ref Totals[(int)reason]);
 
     /// <summary>The number of rejections since the process started.</summary>
-    public static long TotalOf(RejectionReason reason) => Volatile.Read(ref Totals[(int)reason]);
+    public static long GetTotal(RejectionReason reason) => Volatile.Read(ref Totals[(int)reason]);
 }

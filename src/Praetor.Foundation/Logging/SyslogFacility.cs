@@ -25,7 +25,7 @@ public static class SyslogFacility
     /// <summary>
     /// Returns the number of a facility such as <c>DAEMON</c> or <c>LOCAL0</c>, ignoring case, or null.
     /// </summary>
-    public static int? NumberOf(string name)
+    public static int? ParseNumber(string name)
     {
         var upper = name.ToUpperInvariant();
         return upper is ['L', 'O', 'C', 'A', 'L', >= '0' and <= '7' and var digit] ? FirstLocal + (digit - '0')

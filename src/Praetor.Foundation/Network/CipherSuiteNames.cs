@@ -10,7 +10,7 @@ namespace Praetor.Foundation.Network;
 public static class CipherSuiteNames
 {
     /// <summary>Converts the standard name, which config entries use, to OpenSSL's name.</summary>
-    public static string OpenSslNameOf(string suite) =>
+    public static string ToOpenSslName(string suite) =>
         new StringBuilder(suite)
             .Replace("TLS_RSA_WITH_", "")
             .Replace("TLS_", "")
@@ -24,9 +24,9 @@ public static class CipherSuiteNames
     /// <summary>
     /// Finds a suite by its OpenSSL name. Returns null if no suite with RSA or ECDHE key exchange has that name.
     /// </summary>
-    public static TlsCipherSuite? SuiteOf(string openSslName) =>
+    public static TlsCipherSuite? FindSuite(string openSslName) =>
         Enum.GetNames<TlsCipherSuite>()
-            .FirstOrDefault(it => it.Split('_') is [_, "RSA" or "ECDHE", ..] && OpenSslNameOf(it) == openSslName)
+            .FirstOrDefault(it => it.Split('_') is [_, "RSA" or "ECDHE", ..] && ToOpenSslName(it) == openSslName)
             is { } name
             ? Enum.Parse<TlsCipherSuite>(name)
             : null;

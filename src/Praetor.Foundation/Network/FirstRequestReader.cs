@@ -37,7 +37,7 @@ public sealed class FirstRequestReader(PipeReader input, bool encodesTarget) : P
             }
 
             var received = read.Buffer.Slice(0, Math.Min(read.Buffer.Length, HeadMax)).ToArray();
-            if (RequestHead.LengthOf(received) is { } length)
+            if (RequestHead.FindLength(received) is { } length)
             {
                 var head = new ReadOnlySequence<byte>(RequestHead.Rewrite(received.AsSpan(0, length)));
                 input.AdvanceTo(read.Buffer.GetPosition(length));

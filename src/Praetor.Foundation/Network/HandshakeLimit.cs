@@ -15,7 +15,7 @@ public sealed class HandshakeLimit(FairQueue queue, IPAddress? address) : IDispo
     // About fifteen certificates with RSA keys. The costliest chain of this size takes a fifth of a second.
     private const int BytesMax = SizeLimits.Requests.HandshakeBytes;
 
-    private readonly QueueClient _client = queue.GetClient(ClientId.OfAddress(address, ClientLevel.Handshake));
+    private readonly QueueClient _client = queue.GetClient(ClientId.FromAddress(address, ClientLevel.Handshake));
     private int _bytes;
     private long? _admittedAt;
 

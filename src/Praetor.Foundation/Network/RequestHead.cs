@@ -18,7 +18,7 @@ internal static class RequestHead
     }
 
     /// <summary>The length of the head with the empty line that ends it; null if that has not arrived.</summary>
-    public static int? LengthOf(ReadOnlySpan<byte> received)
+    public static int? FindLength(ReadOnlySpan<byte> received)
     {
         var length = 0;
         while (FirstLine(received[length..]) is { IsEmpty: false } line)

@@ -18,7 +18,7 @@ public interface ICertificateIssuer
     string NewKey(string type, int bits);
 
     /// <summary>The public half of a private key.</summary>
-    SubjectKey PublicKeyOf(string privateKey);
+    SubjectKey DerivePublicKey(string privateKey);
 
     /// <summary>Creates a certificate signing request for the key and the names.</summary>
     string NewRequest(string privateKey, SubjectNames names);
@@ -27,7 +27,7 @@ public interface ICertificateIssuer
     /// The key and the alternative names of a request. Its own signature is not checked, and nothing else of it is
     /// read.
     /// </summary>
-    SigningRequest RequestOf(string request);
+    SigningRequest ParseRequest(string request);
 
     /// <summary>Parses the first certificate in the PEM text.</summary>
     CertificateDetails GetDetails(string certificate);

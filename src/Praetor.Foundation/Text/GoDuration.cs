@@ -123,7 +123,7 @@ public readonly record struct GoDuration(long Nanoseconds) : IComparable<GoDurat
                 return Fail($"time: missing unit in duration {GoQuote.Quote(text)}", out error);
             }
 
-            if (UnitOf(unitName) is not { } unit)
+            if (ParseUnit(unitName) is not { } unit)
             {
                 return Fail(
                     $"time: unknown unit {GoQuote.Quote(unitName.ToString())} in duration {GoQuote.Quote(text)}",
@@ -180,7 +180,7 @@ public readonly record struct GoDuration(long Nanoseconds) : IComparable<GoDurat
         return digits > 0;
     }
 
-    private static long? UnitOf(ReadOnlySpan<char> name) =>
+    private static long? ParseUnit(ReadOnlySpan<char> name) =>
         name switch
         {
             "ns" => 1,

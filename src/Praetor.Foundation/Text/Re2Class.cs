@@ -55,7 +55,7 @@ internal static class Re2Class
             return ReadUnicode(cursor, fold);
         }
 
-        if (RuneClasses.OfPerl(char.ToLowerInvariant(letter)) is not { } set)
+        if (RuneClasses.FindPerl(char.ToLowerInvariant(letter)) is not { } set)
         {
             return null;
         }
@@ -83,7 +83,7 @@ internal static class Re2Class
         cursor.At = end + 2;
         var name = cursor.Text[(from + 2)..end];
         var negated = name.StartsWith('^');
-        if (RuneClasses.OfPosix(negated ? name[1..] : name) is not { } set)
+        if (RuneClasses.FindPosix(negated ? name[1..] : name) is not { } set)
         {
             cursor.Fail(WrongRange, from);
             return RuneSet.Create([]);
@@ -117,7 +117,7 @@ internal static class Re2Class
             name = name[1..];
         }
 
-        if (RuneClasses.OfUnicode(name) is not { } set)
+        if (RuneClasses.FindUnicode(name) is not { } set)
         {
             cursor.Fail(WrongRange, from);
             return RuneSet.Create([]);

@@ -51,7 +51,7 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
 
             if (after == Re2Program.Nothing || (match is not null && _waiting.Count == 0))
             {
-                return match is { } found ? RangesOf(found.Marks) : null;
+                return match is { } found ? BuildRanges(found.Marks) : null;
             }
 
             _arrived =
@@ -106,7 +106,7 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
         return null;
     }
 
-    private Range?[] RangesOf(Marked? marks)
+    private Range?[] BuildRanges(Marked? marks)
     {
         var positions = new int?[2 * (groups + 1)];
         for (; marks is not null; marks = marks.Earlier)

@@ -37,10 +37,10 @@ internal static class RuneClasses
     private static readonly Lazy<Dictionary<int, int[]>> Cases = new(ReadCases);
 
     /// <summary>Returns the class <c>[:name:]</c>, or null if it is unknown.</summary>
-    public static RuneSet? OfPosix(string name) => Posix.GetValueOrDefault(name);
+    public static RuneSet? FindPosix(string name) => Posix.GetValueOrDefault(name);
 
     /// <summary>Returns the class <c>\d</c>, <c>\s</c> or <c>\w</c>, or null for another letter.</summary>
-    public static RuneSet? OfPerl(char letter) =>
+    public static RuneSet? FindPerl(char letter) =>
         letter switch
         {
             'd' => Posix["digit"],
@@ -50,7 +50,7 @@ internal static class RuneClasses
         };
 
     /// <summary>Returns the Unicode category or category group <c>\p{name}</c>, or null if it is unknown.</summary>
-    public static RuneSet? OfUnicode(string name) => Categories.Value.GetValueOrDefault(name);
+    public static RuneSet? FindUnicode(string name) => Categories.Value.GetValueOrDefault(name);
 
     /// <summary>The set with every letter in all its cases.</summary>
     public static RuneSet Folded(RuneSet set)
@@ -82,7 +82,7 @@ internal static class RuneClasses
                 continue;
             }
 
-            if (NameOf(category) is { } name)
+            if (GetName(category) is { } name)
             {
                 ranges.TryAdd(name, []);
                 ranges.TryAdd(name[..1], []);
@@ -98,7 +98,7 @@ internal static class RuneClasses
     }
 
     /// <summary>Returns null for unassigned code points, which have no category in Go.</summary>
-    private static string? NameOf(UnicodeCategory category) =>
+    private static string? GetName(UnicodeCategory category) =>
         category switch
         {
             UnicodeCategory.UppercaseLetter => "Lu",
@@ -138,14 +138,14 @@ internal static class RuneClasses
         Enumerable
             .Range(0, CasedMax + 1)
             .Where(Rune.IsValid)
-            .GroupBy(LowerOf)
+            .GroupBy(FoldCase)
             .Select(static same => same.ToArray())
             .Where(static same => same.Length > 1)
             .SelectMany(static same => same.Select(rune => (Rune: rune, Same: same)))
             .ToDictionary(static it => it.Rune, static it => it.Same);
 
     // Converts to upper case first, so that both lower-case sigmas give the same result.
-    private static int LowerOf(int rune) =>
+    private static int FoldCase(int rune) =>
         rune switch
         {
             // Go folds the long s and the Kelvin sign to ASCII letters, but .NET does not.

@@ -12,13 +12,13 @@ public static class HeapSize
     private const long ArrayBytes = 3 * WordBytes;
 
     /// <summary>Excludes the objects that the fields refer to.</summary>
-    public static long OfObject(int fields) => (2 + fields) * WordBytes;
+    public static long EstimateObject(int fields) => (2 + fields) * WordBytes;
 
-    public static long OfBytes(long length) => length == 0 ? 0 : ArrayBytes + length;
+    public static long EstimateBytes(long length) => length == 0 ? 0 : ArrayBytes + length;
 
-    public static long OfText(string? text) => OfBytes(2L * (text?.Length ?? 0));
+    public static long EstimateText(string? text) => EstimateBytes(2L * (text?.Length ?? 0));
 
-    public static long OfList<T>(IReadOnlyList<T>? list, Func<T, long> sizeOf)
+    public static long EstimateList<T>(IReadOnlyList<T>? list, Func<T, long> sizeOf)
     {
         var bytes = list is null ? 0 : ArrayBytes;
         for (var i = 0; i < list?.Count; i++)
@@ -30,30 +30,30 @@ public static class HeapSize
     }
 
     /// <summary>Assumes that the map is stored as a <see cref="WireMap{T}"/>.</summary>
-    public static long OfMap<T>(IReadOnlyDictionary<string, T>? map, Func<T, long> sizeOf)
+    public static long EstimateMap<T>(IReadOnlyDictionary<string, T>? map, Func<T, long> sizeOf)
     {
         if (map is not { Count: > 0 })
         {
             return 0;
         }
 
-        var bytes = OfObject(fields: 2) + (2 * ArrayBytes);
+        var bytes = EstimateObject(fields: 2) + (2 * ArrayBytes);
         foreach (var (key, value) in map)
         {
-            bytes += (2 * WordBytes) + OfText(key) + sizeOf(value);
+            bytes += (2 * WordBytes) + EstimateText(key) + sizeOf(value);
         }
 
         return bytes;
     }
 
     /// <summary>Estimates the size of an untyped tree.</summary>
-    public static long OfDynamic(object? value) =>
+    public static long EstimateDynamic(object? value) =>
         value switch
         {
             null => 0,
-            string text => OfText(text),
-            IReadOnlyDictionary<string, object?> map => OfMap(map, OfDynamic),
-            IReadOnlyList<object?> list => OfList(list, OfDynamic),
-            _ => OfObject(fields: 1),
+            string text => EstimateText(text),
+            IReadOnlyDictionary<string, object?> map => EstimateMap(map, EstimateDynamic),
+            IReadOnlyList<object?> list => EstimateList(list, EstimateDynamic),
+            _ => EstimateObject(fields: 1),
         };
 }

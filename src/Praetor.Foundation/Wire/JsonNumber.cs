@@ -7,7 +7,7 @@ public static class JsonNumber
 {
     /// <summary>The shortest digits, with an exponent below 1e-6 and from 1e21 on.</summary>
     /// <exception cref="JsonFormatException">The value is infinite or NaN, which JSON cannot represent.</exception>
-    public static string TextOf(double value)
+    public static string Format(double value)
     {
         if (!double.IsFinite(value))
         {

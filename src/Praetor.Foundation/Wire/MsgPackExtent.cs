@@ -58,13 +58,13 @@ public struct MsgPackExtent()
                 continue;
             }
 
-            var header = 1 + SizeBytesOf(code);
+            var header = 1 + CountSizeBytes(code);
             if (_at + header > bytes.Length)
             {
                 return _at + header;
             }
 
-            var (length, values) = ContentOf(code, bytes.Slice((int)_at + 1, header - 1));
+            var (length, values) = MeasureContent(code, bytes.Slice((int)_at + 1, header - 1));
             _at += header + length;
             _left += values - 1;
             _records += RecordCodes.Contains(code) ? 1 : 0;
@@ -74,7 +74,7 @@ public struct MsgPackExtent()
         return _at + _left;
     }
 
-    private static int SizeBytesOf(byte code) =>
+    private static int CountSizeBytes(byte code) =>
         code switch
         {
             0xc4 or 0xd9 => 1,
@@ -84,7 +84,7 @@ public struct MsgPackExtent()
         };
 
     /// <summary>How many bytes and how many values follow a header.</summary>
-    private static (long Bytes, long Values) ContentOf(byte code, ReadOnlySpan<byte> size) =>
+    private static (long Bytes, long Values) MeasureContent(byte code, ReadOnlySpan<byte> size) =>
         code switch
         {
             <= 0x7f or >= 0xe0 or 0xc0 or 0xc2 or 0xc3 => (0, 0),

@@ -20,11 +20,11 @@ internal static class GossipCipher
     public static bool IsKnown(byte version) => version <= Unpadded;
 
     /// <summary>Returns the maximum number of bytes that this encryption version adds to a plaintext.</summary>
-    public static int OverheadOf(byte version) => 1 + NonceBytes + TagBytes + (version == Padded ? BlockBytes : 0);
+    public static int ComputeOverhead(byte version) => 1 + NonceBytes + TagBytes + (version == Padded ? BlockBytes : 0);
 
     /// <summary>Returns the length of a plaintext after encryption, in bytes.</summary>
     public static int SealedLength(byte version, int plainLength) =>
-        1 + NonceBytes + TagBytes + (version == Padded ? plainLength + PaddingOf(plainLength) : plainLength);
+        1 + NonceBytes + TagBytes + (version == Padded ? plainLength + ComputePadding(plainLength) : plainLength);
 
     /// <summary>Encrypts and authenticates a message with AES-GCM.</summary>
     /// <param name="version">0 or 1.</param>
@@ -81,7 +81,7 @@ internal static class GossipCipher
         return block[0] == Padded ? WithoutPadding(plain) : plain;
     }
 
-    private static int PaddingOf(int length) => BlockBytes - length % BlockBytes;
+    private static int ComputePadding(int length) => BlockBytes - length % BlockBytes;
 
     private static byte[]? WithoutPadding(byte[] plain)
     {

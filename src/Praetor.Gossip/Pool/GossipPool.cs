@@ -149,7 +149,7 @@ public sealed class GossipPool : IAsyncDisposable
             foreach (var address in found)
             {
                 var error = await SubmitAsync<string?>(
-                    done => new PoolInput.Join(address, JoinAddress.NodeOf(text), ignoresOldEvents, done),
+                    done => new PoolInput.Join(address, JoinAddress.ParseNode(text), ignoresOldEvents, done),
                     cancellationToken
                 );
                 if (error is null)
@@ -235,11 +235,11 @@ public sealed class GossipPool : IAsyncDisposable
     {
         var query = new PoolQuery
         {
-            Name = KeyringResult.QueryOf(operation),
+            Name = KeyringResult.GetQueryName(operation),
             Payload = SerfCodec.Encode(new SerfMessage.KeyRequest(key)),
             RelayFactor = relayFactor,
         };
-        return KeyringResult.Of(
+        return KeyringResult.Combine(
             await SubmitAsync<QueryResult>(
                 done => new PoolInput.StartQuery(query, EndsWithLastResponse: true, done),
                 cancellationToken

@@ -43,7 +43,7 @@ internal static class JoinAddress
     }
 
     /// <summary>The node's name before the slash; empty if there is none.</summary>
-    public static string NodeOf(string text) => text[..Math.Max(0, text.IndexOf('/', StringComparison.Ordinal))];
+    public static string ParseNode(string text) => text[..Math.Max(0, text.IndexOf('/', StringComparison.Ordinal))];
 
     private static (string Host, ushort Port) Split(string text, int defaultPort)
     {
@@ -55,11 +55,11 @@ internal static class JoinAddress
             return (text.Trim('[', ']'), (ushort)defaultPort);
         }
 
-        return (text[..colon].Trim('[', ']'), PortOf(text[(colon + 1)..]));
+        return (text[..colon].Trim('[', ']'), ParsePort(text[(colon + 1)..]));
     }
 
     /// <summary>The errors have Go's texts, which operators search for.</summary>
-    private static ushort PortOf(string text)
+    private static ushort ParsePort(string text)
     {
         if (ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port))
         {

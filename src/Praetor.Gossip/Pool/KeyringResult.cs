@@ -37,7 +37,7 @@ public sealed record KeyringResult
     public required IReadOnlyDictionary<string, int> PrimaryKeys { get; init; }
 
     /// <summary>The name of the Serf query for the operation.</summary>
-    internal static string QueryOf(KeyOperation operation) =>
+    internal static string GetQueryName(KeyOperation operation) =>
         operation switch
         {
             KeyOperation.List => InternalQueries.ListKeys,
@@ -47,7 +47,7 @@ public sealed record KeyringResult
         };
 
     /// <summary>Combines the members' responses into one result.</summary>
-    internal static KeyringResult Of(QueryResult result)
+    internal static KeyringResult Combine(QueryResult result)
     {
         var messages = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var keys = new SortedDictionary<string, int>(StringComparer.Ordinal);
@@ -81,7 +81,7 @@ public sealed record KeyringResult
 
         return new KeyringResult
         {
-            Error = ErrorOf(result, rejected),
+            Error = DescribeError(result, rejected),
             Members = result.Members,
             Messages = messages,
             Keys = keys,
@@ -89,7 +89,7 @@ public sealed record KeyringResult
         };
     }
 
-    private static string? ErrorOf(QueryResult result, int rejected)
+    private static string? DescribeError(QueryResult result, int rejected)
     {
         if (result.Error is { } error)
         {

@@ -76,7 +76,7 @@ internal sealed class ProtocolMetrics
     public void Observe(Func<PoolView> view) =>
         _meter.CreateObservableGauge(
             "memberlist.node.instances",
-            () => StatesOf(view()).Select(state => new Measurement<long>(state.Count, _network, Label(state.Name))),
+            () => CountStates(view()).Select(state => new Measurement<long>(state.Count, _network, Label(state.Name))),
             "{member}",
             "Members by state"
         );
@@ -142,7 +142,7 @@ internal sealed class ProtocolMetrics
         _queries.Record(queries, _network);
     }
 
-    private static IEnumerable<(string Name, int Count)> StatesOf(PoolView view)
+    private static IEnumerable<(string Name, int Count)> CountStates(PoolView view)
     {
         var (failed, left) = (view.CountMembers(Serf.MemberStatus.Failed), view.CountMembers(Serf.MemberStatus.Left));
         var suspect = view.Suspects.Count;

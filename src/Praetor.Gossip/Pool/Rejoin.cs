@@ -34,7 +34,7 @@ internal sealed partial class Rejoin(
     private readonly GossipAddress? _ownBefore =
         remembered is not null && remembered.Members.TryGetValue(options.Member.Name, out var own) ? own.Plain() : null;
 
-    private readonly (string Name, string Address)[] _addresses = AddressesOf(remembered, options.Member, seams.Random);
+    private readonly (string Name, string Address)[] _addresses = ChooseAddresses(remembered, options.Member, seams.Random);
 
     private int _tried;
     private volatile bool _hasJoined;
@@ -43,7 +43,7 @@ internal sealed partial class Rejoin(
     {
         var member = options.Member;
         if (
-            member.IdOf is null
+            member.FindId is null
             || _ownBefore is not { } old
             || old == member.Address.Plain()
             || !await IsVacantAsync(old, stopping)
@@ -115,7 +115,7 @@ internal sealed partial class Rejoin(
     /// <summary>
     /// Read at the start: later the snapshot changes, and only the core's loop may use the random number generator.
     /// </summary>
-    private static (string Name, string Address)[] AddressesOf(
+    private static (string Name, string Address)[] ChooseAddresses(
         SnapshotState? remembered,
         SerfOptions self,
         Random random

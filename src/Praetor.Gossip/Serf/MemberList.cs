@@ -22,7 +22,7 @@ internal sealed class MemberList(SerfCore core)
 
     private readonly Dictionary<string, Intent> _intents = new(StringComparer.Ordinal);
 
-    // The name of the member that last joined with each ID; see SerfOptions.IdOf.
+    // The name of the member that last joined with each ID; see SerfOptions.FindId.
     private readonly Dictionary<string, string> _namesById = new(StringComparer.Ordinal);
 
     /// <summary>The members by name. The collection is immutable: any thread may read it.</summary>
@@ -40,7 +40,7 @@ internal sealed class MemberList(SerfCore core)
     public MemberEntry? AliveWith(string id) =>
         _namesById.TryGetValue(id, out var name) && Find(name) is { Status: MemberStatus.Alive } entry ? entry : null;
 
-    public int CountOf(MemberStatus status) => All.Count(entry => entry.Status == status);
+    public int CountByStatus(MemberStatus status) => All.Count(entry => entry.Status == status);
 
     /// <summary>Takes over the members of another list, in place of its own.</summary>
     public void CopyFrom(MemberList other) => ByName = other.ByName;
@@ -184,7 +184,7 @@ internal sealed class MemberList(SerfCore core)
             var gone = core.Now - entry.GoneAt;
             var timeout = entry.Status switch
             {
-                MemberStatus.Failed => core.Options.ReconnectTimeoutOf?.Invoke(entry.ToMember())
+                MemberStatus.Failed => core.Options.FindReconnectTimeout?.Invoke(entry.ToMember())
                     ?? core.Options.ReconnectTimeout,
                 MemberStatus.Left => core.Options.TombstoneTimeout,
                 _ => TimeSpan.MaxValue,
@@ -259,8 +259,8 @@ internal sealed class MemberList(SerfCore core)
             ForgetId(known);
         }
 
-        entry = entry.Of(node);
-        if (core.Options.IdOf?.Invoke(entry.ToMember()) is { } id)
+        entry = entry.UpdateFrom(node);
+        if (core.Options.FindId?.Invoke(entry.ToMember()) is { } id)
         {
             _namesById[id] = entry.Name;
         }
@@ -270,7 +270,7 @@ internal sealed class MemberList(SerfCore core)
 
     private void ForgetId(MemberEntry entry)
     {
-        if (core.Options.IdOf?.Invoke(entry.ToMember()) is { } id && _namesById.GetValueOrDefault(id) == entry.Name)
+        if (core.Options.FindId?.Invoke(entry.ToMember()) is { } id && _namesById.GetValueOrDefault(id) == entry.Name)
         {
             _namesById.Remove(id);
         }
@@ -306,7 +306,7 @@ internal sealed record MemberEntry(string Name)
     public bool IsPruned { get; init; }
 
     /// <summary>The same member with the address, tags and versions that memberlist reports.</summary>
-    public MemberEntry Of(SwimMember node) =>
+    public MemberEntry UpdateFrom(SwimMember node) =>
         this with
         {
             Address = node.Address,

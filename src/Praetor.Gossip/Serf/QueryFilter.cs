@@ -19,17 +19,17 @@ internal static class QueryFilter
     /// <summary>Encodes the filters for these node names and tags. Returns null if there are no filters.</summary>
     public static IReadOnlyList<byte[]>? Encode(IReadOnlyList<string>? nodes, IReadOnlyDictionary<string, string>? tags)
     {
-        List<byte[]> filters = [.. (tags ?? WireMap<string>.Empty).Select(tag => OfTag(tag.Key, tag.Value))];
+        List<byte[]> filters = [.. (tags ?? WireMap<string>.Empty).Select(tag => EncodeTagFilter(tag.Key, tag.Value))];
         if (nodes is not null)
         {
-            filters.Add(OfNodes(nodes));
+            filters.Add(EncodeNodeFilter(nodes));
         }
 
         return filters.Count > 0 ? filters : null;
     }
 
     /// <summary>Encodes a filter that selects the nodes with these names.</summary>
-    public static byte[] OfNodes(IReadOnlyList<string> names)
+    public static byte[] EncodeNodeFilter(IReadOnlyList<string> names)
     {
         var output = new ArrayBufferWriter<byte>(64);
         output.Write([Nodes]);
@@ -41,7 +41,7 @@ internal static class QueryFilter
     /// <summary>Encodes a filter that selects members by the value of a tag. A missing tag counts as empty.</summary>
     /// <param name="tag">The tag's name.</param>
     /// <param name="expression">A regular expression that is found anywhere in its value.</param>
-    public static byte[] OfTag(string tag, string expression)
+    public static byte[] EncodeTagFilter(string tag, string expression)
     {
         var output = new ArrayBufferWriter<byte>(64);
         output.Write([Tag]);

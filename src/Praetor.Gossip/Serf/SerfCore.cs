@@ -283,7 +283,7 @@ internal sealed class SerfCore
     private void Reconnect()
     {
         var failed = Members.All.Where(entry => entry.Status == MemberStatus.Failed).ToArray();
-        var alive = Math.Max(1, Members.Count - failed.Length - Members.CountOf(MemberStatus.Left));
+        var alive = Math.Max(1, Members.Count - failed.Length - Members.CountByStatus(MemberStatus.Left));
         if (!IsLeaving && failed.Length > 0 && Random.NextDouble() <= (double)failed.Length / alive)
         {
             var chosen = failed[Random.Next(failed.Length)];

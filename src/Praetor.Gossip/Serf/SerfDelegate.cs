@@ -31,7 +31,7 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
 
         var applicant = ToMember(member);
         if (
-            core.Options.IdOf?.Invoke(applicant) is { } id
+            core.Options.FindId?.Invoke(applicant) is { } id
             && core.Members.AliveWith(id) is { } first
             && first.Name != member.Name
         )
@@ -181,8 +181,8 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
     {
         var successor = ToMember(claimant);
         return successor.Tags.GetValueOrDefault(MovedFromTag) == of.Address.ToString()
-            && core.Options.IdOf?.Invoke(successor) is { } id
-            && id == core.Options.IdOf(ToMember(of));
+            && core.Options.FindId?.Invoke(successor) is { } id
+            && id == core.Options.FindId(ToMember(of));
     }
 
     private void MergeIntents(SerfMessage.PushPull theirs)

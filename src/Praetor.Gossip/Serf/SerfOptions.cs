@@ -42,7 +42,7 @@ public sealed record SerfOptions
     public TimeSpan ReconnectTimeout { get; init; } = TimeSpan.FromHours(72);
 
     /// <summary>The timeout that a failed member has advertised; null for <see cref="ReconnectTimeout"/>.</summary>
-    public Func<SerfMember, TimeSpan?>? ReconnectTimeoutOf { get; init; }
+    public Func<SerfMember, TimeSpan?>? FindReconnectTimeout { get; init; }
 
     /// <summary>How long a member that left is remembered.</summary>
     public TimeSpan TombstoneTimeout { get; init; } = TimeSpan.FromHours(24);
@@ -75,7 +75,7 @@ public sealed record SerfOptions
     /// Returns a member's unique ID, or null if it has none. A member is not admitted if an alive member with another
     /// name has the same ID.
     /// </summary>
-    public Func<SerfMember, string?>? IdOf { get; init; }
+    public Func<SerfMember, string?>? FindId { get; init; }
 
     /// <summary>
     /// Validates the other pool's members during a join. It returns the reason to reject the merge, or null to allow

@@ -66,7 +66,7 @@ internal sealed class Gossiper
 
     private void SendBroadcasts()
     {
-        foreach (var node in _core.Table.Pick(_core.Profile.GossipNodes, IsToldOf))
+        foreach (var node in _core.Table.Pick(_core.Profile.GossipNodes, ReceivesGossip))
         {
             var messages = new List<ReadOnlyMemory<byte>>();
             Fill(messages, 0);
@@ -79,7 +79,7 @@ internal sealed class Gossiper
         }
     }
 
-    private bool IsToldOf(SwimNode node) =>
+    private bool ReceivesGossip(SwimNode node) =>
         !_core.IsSelf(node)
         && node.State switch
         {
@@ -93,7 +93,7 @@ internal sealed class Gossiper
     /// another node joins.
     /// </summary>
     private bool HasWork() =>
-        (_core.Broadcasts.Count > 0 || _core.Application.HasBroadcasts) && _core.Table.Nodes.Exists(IsToldOf);
+        (_core.Broadcasts.Count > 0 || _core.Application.HasBroadcasts) && _core.Table.Nodes.Exists(ReceivesGossip);
 
     private void Fill(List<ReadOnlyMemory<byte>> messages, int bytesUsed)
     {

@@ -17,7 +17,7 @@ internal sealed class MemberClaims(SwimCore core)
     public TimeSpan NextDeadline => _suspects.NextDeadline;
 
     /// <summary>The suspicion against a node; null for none.</summary>
-    public Suspicion? SuspicionOf(string node) => _suspects.Find(node);
+    public Suspicion? FindSuspicion(string node) => _suspects.Find(node);
 
     /// <summary>Adds this node to its own table.</summary>
     public void Begin()
@@ -47,7 +47,7 @@ internal sealed class MemberClaims(SwimCore core)
         }
 
         var address = claim.Address.Plain();
-        var claimed = MemberOf(claim);
+        var claimed = ToMember(claim);
         if (!core.Application.Admits(claimed))
         {
             return;
@@ -100,7 +100,7 @@ internal sealed class MemberClaims(SwimCore core)
             core.Application.Left(dead.ToMember());
         }
 
-        Believe(dead, MemberOf(claim), claim);
+        Believe(dead, ToMember(claim), claim);
     }
 
     /// <summary>Applies a claim that a node is suspect.</summary>
@@ -219,7 +219,7 @@ internal sealed class MemberClaims(SwimCore core)
         }
     }
 
-    private static SwimMember MemberOf(SwimMessage.Alive claim) =>
+    private static SwimMember ToMember(SwimMessage.Alive claim) =>
         new(claim.Node, claim.Address.Plain(), NodeState.Alive)
         {
             Meta = claim.Meta,

@@ -13,7 +13,7 @@ internal static class PacketFrames
 
     private const int LengthBytes = sizeof(uint);
 
-    public static byte[] Of(ReadOnlySpan<byte> packet)
+    public static byte[] Encode(ReadOnlySpan<byte> packet)
     {
         var frame = new byte[LengthBytes + packet.Length];
         BinaryPrimitives.WriteInt32BigEndian(frame, packet.Length);

@@ -43,7 +43,7 @@ internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, T
                 _senders.Begin(stopping => KeepAsync(node, queue.Reader, stopping));
             }
 
-            return queue.Writer.TryWrite(PacketFrames.Of(packet));
+            return queue.Writer.TryWrite(PacketFrames.Encode(packet));
         }
     }
 

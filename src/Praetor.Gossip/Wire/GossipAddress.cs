@@ -11,7 +11,7 @@ public readonly record struct GossipAddress(IPAddress Address, ushort Port)
     public override string ToString() => new IPEndPoint(Address, Port).ToString();
 
     /// <summary>Converts an endpoint, such as the source of a packet.</summary>
-    public static GossipAddress Of(IPEndPoint address) => new(address.Address, (ushort)address.Port);
+    public static GossipAddress FromEndPoint(IPEndPoint address) => new(address.Address, (ushort)address.Port);
 
     /// <summary>Reads an IP address of 4 or 16 bytes. Returns null for nil or an empty value.</summary>
     /// <exception cref="GossipFormatException">The value has any other length.</exception>

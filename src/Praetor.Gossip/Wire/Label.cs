@@ -4,7 +4,7 @@ namespace Praetor.Gossip.Wire;
 internal static class Label
 {
     /// <summary>Returns the size of a label on the wire in bytes, including its header.</summary>
-    public static int OverheadOf(ReadOnlySpan<byte> label) => label.IsEmpty ? 0 : 2 + label.Length;
+    public static int ComputeOverhead(ReadOnlySpan<byte> label) => label.IsEmpty ? 0 : 2 + label.Length;
 
     /// <summary>Writes the label, and returns what is left of the output.</summary>
     public static Span<byte> Write(ReadOnlySpan<byte> label, Span<byte> output)

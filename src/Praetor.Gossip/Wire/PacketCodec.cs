@@ -20,10 +20,10 @@ internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)
 
     /// <summary>The maximum number of bytes that the label and encryption add to a packet.</summary>
     public int Overhead =>
-        Label.OverheadOf(options.Label)
+        Label.ComputeOverhead(options.Label)
         + (
             options is { Keyring: not null, VerifiesOutgoing: true }
-                ? GossipCipher.OverheadOf(options.EncryptionVersion)
+                ? GossipCipher.ComputeOverhead(options.EncryptionVersion)
                 : 0
         );
 
@@ -67,20 +67,20 @@ internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)
 
     private static List<SwimMessage> OpenPlain(ReadOnlySpan<byte> packet)
     {
-        if (KindOf(packet) == MessageKind.Checksum)
+        if (ReadKind(packet) == MessageKind.Checksum)
         {
             packet = VerifyChecksum(packet);
         }
 
-        if (KindOf(packet) == MessageKind.Compress)
+        if (ReadKind(packet) == MessageKind.Compress)
         {
             packet = Compression.Decompress(packet[1..], GossipLimits.PacketInflatedMax);
         }
 
-        return KindOf(packet) == MessageKind.Compound ? Compound.Read(packet) : [SwimMessageCodec.Decode(packet)];
+        return ReadKind(packet) == MessageKind.Compound ? Compound.Read(packet) : [SwimMessageCodec.Decode(packet)];
     }
 
-    private static MessageKind? KindOf(ReadOnlySpan<byte> packet) => packet.IsEmpty ? null : (MessageKind)packet[0];
+    private static MessageKind? ReadKind(ReadOnlySpan<byte> packet) => packet.IsEmpty ? null : (MessageKind)packet[0];
 
     private static ReadOnlySpan<byte> VerifyChecksum(ReadOnlySpan<byte> packet)
     {
@@ -106,7 +106,7 @@ internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)
 
     private byte[] Enclose(byte[] body)
     {
-        var labelBytes = Label.OverheadOf(options.Label);
+        var labelBytes = Label.ComputeOverhead(options.Label);
         if (options.Keyring is not { } ring || !options.VerifiesOutgoing)
         {
             if (labelBytes == 0)

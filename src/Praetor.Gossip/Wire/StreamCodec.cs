@@ -23,7 +23,7 @@ internal sealed class StreamCodec(LayerOptions options, IEntropy entropy)
     public byte[] Seal(ReadOnlySpan<byte> message, bool isResponse)
     {
         var body = options.IsCompressing ? _compression.Compress(message) : message;
-        var labelBytes = isResponse ? 0 : Label.OverheadOf(options.Label);
+        var labelBytes = isResponse ? 0 : Label.ComputeOverhead(options.Label);
         if (options.Keyring is not { } ring || !options.VerifiesOutgoing)
         {
             var plain = new byte[labelBytes + body.Length];

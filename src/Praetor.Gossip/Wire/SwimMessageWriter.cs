@@ -16,14 +16,14 @@ internal static class SwimMessageWriter
         switch (message)
         {
             case SwimMessage.Ping ping:
-                Open(output, ref writer, MessageKind.Ping, 2 + CountOf(ping.Source));
+                Open(output, ref writer, MessageKind.Ping, 2 + CountFields(ping.Source));
                 writer.WriteString("Node");
                 writer.WriteString(ping.Node);
                 WriteSequence(ref writer, ping.Sequence);
                 WriteSource(ref writer, ping.Source);
                 break;
             case SwimMessage.IndirectPing ping:
-                Open(output, ref writer, MessageKind.IndirectPing, 5 + CountOf(ping.Source));
+                Open(output, ref writer, MessageKind.IndirectPing, 5 + CountFields(ping.Source));
                 writer.WriteString("Nack");
                 writer.WriteBoolean(ping.WantsNack);
                 writer.WriteString("Node");
@@ -74,7 +74,7 @@ internal static class SwimMessageWriter
     }
 
     // Empty fields of the source are omitted, as with Go's omitempty.
-    private static int CountOf(PingSource source) =>
+    private static int CountFields(PingSource source) =>
         (source.Address is null ? 0 : 1) + (string.IsNullOrEmpty(source.Node) ? 0 : 1) + (source.Port == 0 ? 0 : 1);
 
     private static void WriteSource(ref MsgPackWriter writer, PingSource source)

@@ -50,7 +50,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
             _call.ResponseStream.Current.ClearPayload();
             return message;
         }
-        catch (Exception ended) when (StatusOf(ended) is { } status)
+        catch (Exception ended) when (ToStatus(ended) is { } status)
         {
             cancellationToken.ThrowIfCancellationRequested();
             return new PeerStreamEnd(status);
@@ -69,7 +69,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
             await _call.RequestStream.WriteAsync(encoded, cancellationToken);
             return null;
         }
-        catch (Exception ended) when (StatusOf(ended) is { } status)
+        catch (Exception ended) when (ToStatus(ended) is { } status)
         {
             cancellationToken.ThrowIfCancellationRequested();
             return status.Code == CallCode.Ok ? Closed : status;
@@ -82,7 +82,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
         {
             await _call.RequestStream.CompleteAsync();
         }
-        catch (Exception ended) when (StatusOf(ended) is not null)
+        catch (Exception ended) when (ToStatus(ended) is not null)
         {
             // The call has ended already, which the reader reports.
         }
@@ -95,7 +95,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
     }
 
     /// <summary>Converts the exceptions of a closed call to a status. Returns null for any other exception.</summary>
-    private static CallStatus? StatusOf(Exception ended) =>
+    private static CallStatus? ToStatus(Exception ended) =>
         ended switch
         {
             RpcException failed => GrpcClient.ToStatus(failed),

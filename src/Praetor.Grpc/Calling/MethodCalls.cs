@@ -116,7 +116,7 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
 
     private CallOptions CreateOptions(IServerRequest request) =>
         new(
-            request is QueryOptions query ? QueryHeaders.Of(query) : TokenHeader.Of(request.Token),
+            request is QueryOptions query ? QueryHeaders.Build(query) : TokenHeader.Build(request.Token),
             cancellationToken: ended
         );
 

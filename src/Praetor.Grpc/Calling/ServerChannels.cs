@@ -78,7 +78,7 @@ internal sealed class ServerChannels : IDisposable
     /// </summary>
     private GrpcChannel NewChannel(ServerAddress server) =>
         GrpcChannel.ForAddress(
-            $"http://{UriAuthorityOf(server)}",
+            $"http://{ChooseUriAuthority(server)}",
             new GrpcChannelOptions
             {
                 HttpClient = new HttpClient(new ServerHandler(server, _metrics, _connections))
@@ -94,7 +94,7 @@ internal sealed class ServerChannels : IDisposable
     /// Gives each server behind a gateway a unique URI authority. The HTTP client pools connections by authority, and
     /// different datacenters may use the same addresses.
     /// </summary>
-    private string UriAuthorityOf(ServerAddress server) =>
+    private string ChooseUriAuthority(ServerAddress server) =>
         _dialer.Gateways?.LeadsTo(server.Datacenter) == true
             ? $"behind-gateway-{Interlocked.Increment(ref _lastBehindGateway)}"
             : server.Address;

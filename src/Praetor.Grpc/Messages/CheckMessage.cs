@@ -18,7 +18,7 @@ internal static class CheckMessage
             ServiceName = check.ServiceName,
             ServiceTags = { check.ServiceTags ?? [] },
             Definition = check.Definition.ToMessage(),
-            RaftIndex = CommonMessages.IndexesOf(check),
+            RaftIndex = CommonMessages.ToIndexMessage(check),
             Type = check.Type,
             EnterpriseMeta = new(),
             ExposedPort = check.ExposedPort,

@@ -15,7 +15,7 @@ internal static class CommonMessages
     private const long NanosecondsPerSecond = 1_000_000_000;
 
     /// <summary>Consul always writes this message, even without indexes.</summary>
-    public static Protos.RaftIndex IndexesOf(IRaftIndexed record) =>
+    public static Protos.RaftIndex ToIndexMessage(IRaftIndexed record) =>
         new() { CreateIndex = record.CreateIndex, ModifyIndex = record.ModifyIndex };
 
     public static Common.Locality ToMessage(this Locality locality) =>

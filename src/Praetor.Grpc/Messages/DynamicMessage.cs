@@ -27,7 +27,7 @@ internal static class DynamicMessage
     /// <summary>Encodes an immutable map. A null or empty map produces no bytes.</summary>
     public static ByteString ToBytes(IReadOnlyDictionary<string, object?>? map) =>
         map is { Count: > 0 }
-            ? Encoded.GetOrAdd(map, static it => StructOf(it).ToByteString(), static it => it.Length)
+            ? Encoded.GetOrAdd(map, static it => ToStruct(it).ToByteString(), static it => it.Length)
             : ByteString.Empty;
 
     /// <summary>The map; null if it is empty.</summary>
@@ -44,44 +44,44 @@ internal static class DynamicMessage
             int.MaxValue,
             MessagesPerMap * DepthMax
         );
-        return MapOf(Struct.Parser.ParseFrom(input));
+        return ReadFields(Struct.Parser.ParseFrom(input));
     }
 
-    private static Struct StructOf(IReadOnlyDictionary<string, object?> map)
+    private static Struct ToStruct(IReadOnlyDictionary<string, object?> map)
     {
         var message = new Struct();
         foreach (var (key, value) in map)
         {
-            message.Fields[key] = ValueOf(value);
+            message.Fields[key] = ToValue(value);
         }
 
         return message;
     }
 
-    private static Value ValueOf(object? value) =>
+    private static Value ToValue(object? value) =>
         value switch
         {
             null => Value.ForNull(),
             bool flag => Value.ForBool(flag),
             long or int or ulong or double => Value.ForNumber(Convert.ToDouble(value, CultureInfo.InvariantCulture)),
             string text => Value.ForString(text),
-            IReadOnlyDictionary<string, object?> map => Value.ForStruct(StructOf(map)),
-            IReadOnlyList<object?> list => Value.ForList([.. list.Select(ValueOf)]),
+            IReadOnlyDictionary<string, object?> map => Value.ForStruct(ToStruct(map)),
+            IReadOnlyList<object?> list => Value.ForList([.. list.Select(ToValue)]),
             _ => throw new InvariantException($"{value.GetType()} has no protobuf form"),
         };
 
-    private static IReadOnlyDictionary<string, object?>? MapOf(Struct message) =>
-        message.Fields.ToMap(static pair => (pair.Key, ObjectOf(pair.Value)));
+    private static IReadOnlyDictionary<string, object?>? ReadFields(Struct message) =>
+        message.Fields.ToMap(static pair => (pair.Key, ToObject(pair.Value)));
 
-    private static object? ObjectOf(Value value) =>
+    private static object? ToObject(Value value) =>
         value.KindCase switch
         {
             Value.KindOneofCase.NumberValue => value.NumberValue,
             Value.KindOneofCase.StringValue => value.StringValue,
             Value.KindOneofCase.BoolValue => value.BoolValue,
-            Value.KindOneofCase.StructValue => MapOf(value.StructValue)
+            Value.KindOneofCase.StructValue => ReadFields(value.StructValue)
                 ?? new Dictionary<string, object?>(StringComparer.Ordinal),
-            Value.KindOneofCase.ListValue => value.ListValue.Values.ToRecords(ObjectOf) ?? [],
+            Value.KindOneofCase.ListValue => value.ListValue.Values.ToRecords(ToObject) ?? [],
             _ => null,
         };
 }

@@ -20,7 +20,7 @@ internal static class EntryMessage
 
     /// <summary>The bytes of the message, for a kind that has a topic.</summary>
     /// <exception cref="WireFormatException">A field has the wrong type for this kind of config entry.</exception>
-    public static ByteString Of(ConfigEntry entry) => Encoded.GetOrAdd(entry, Encode, static it => it.Length);
+    public static ByteString GetBytes(ConfigEntry entry) => Encoded.GetOrAdd(entry, Encode, static it => it.Length);
 
     private static ByteString Encode(ConfigEntry entry)
     {
@@ -48,7 +48,7 @@ internal static class EntryMessage
                 WriteNumber(output, 1, (ulong)kind);
                 WriteBytes(output, 2, ByteString.CopyFromUtf8(entry.Name));
                 WriteBytes(output, 3, ByteString.Empty);
-                WriteBytes(output, 4, CommonMessages.IndexesOf(entry).ToByteString());
+                WriteBytes(output, 4, CommonMessages.ToIndexMessage(entry).ToByteString());
                 WriteValue(output, number, message, ref reader);
             }
         );
@@ -97,7 +97,7 @@ internal static class EntryMessage
         }
         else if (type.Length > 0)
         {
-            WriteBytes(output, number, MessageOf(type, ref reader));
+            WriteBytes(output, number, EncodeMessage(type, ref reader));
         }
         else if (reader.NextKind is MsgPackKind.Boolean or MsgPackKind.Whole)
         {
@@ -115,11 +115,11 @@ internal static class EntryMessage
         }
     }
 
-    private static ByteString MessageOf(string type, ref MsgPackReader reader) =>
+    private static ByteString EncodeMessage(string type, ref MsgPackReader reader) =>
         type switch
         {
             "Duration" => reader.ReadDuration().ToMessage().ToByteString(),
-            "Timestamp" => TimestampOf(reader.ReadTime()),
+            "Timestamp" => EncodeTimestamp(reader.ReadTime()),
             "Struct" => DynamicMessage.ToBytes(MsgPackCollections.ReadMap(ref reader, MsgPackDynamic.Read)),
             ['[', .. var element, ']'] => Nested(
                 ref reader,
@@ -128,7 +128,7 @@ internal static class EntryMessage
             _ => Nested(ref reader, (output, ref from) => WriteFields(output, EntrySchema.Messages[type], ref from)),
         };
 
-    private static ByteString TimestampOf(GoTime time) =>
+    private static ByteString EncodeTimestamp(GoTime time) =>
         new Google.Protobuf.WellKnownTypes.Timestamp
         {
             Seconds = time.Seconds - (DateTimeOffset.UnixEpoch.Ticks / TimeSpan.TicksPerSecond),

@@ -108,10 +108,10 @@ internal static class EntrySchema
             .Select(static line => line.Split(' '))
             .ToDictionary(
                 static words => words[0],
-                static words => Array.ConvertAll(words[1..], FieldOf),
+                static words => Array.ConvertAll(words[1..], ParseField),
                 StringComparer.Ordinal
             );
 
-    private static (string Name, string Type) FieldOf(string word) =>
+    private static (string Name, string Type) ParseField(string word) =>
         word.Split(':') is [var name, var type] ? (name, type) : (word, "");
 }

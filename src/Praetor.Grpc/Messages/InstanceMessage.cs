@@ -30,7 +30,7 @@ internal static class InstanceMessage
             Datacenter = node.Datacenter,
             TaggedAddresses = { node.TaggedAddresses.ToPairs() },
             Meta = { node.Meta.ToPairs() },
-            RaftIndex = CommonMessages.IndexesOf(node),
+            RaftIndex = CommonMessages.ToIndexMessage(node),
             Partition = node.Partition,
             PeerName = node.PeerName,
             Locality = node.Locality?.ToMessage(),
@@ -68,7 +68,7 @@ internal static class InstanceMessage
             Proxy = service.Proxy.ToMessage(),
             Connect = service.Connect.ToMessage(),
             LocallyRegisteredAsSidecar = service.LocallyRegisteredAsSidecar,
-            RaftIndex = CommonMessages.IndexesOf(service),
+            RaftIndex = CommonMessages.ToIndexMessage(service),
             TaggedAddresses =
             {
                 service.TaggedAddresses.Each(static pair => new Protos.AddressPair

@@ -31,12 +31,12 @@ internal static class PeerMessages
 
     /// <summary>Never throws: a resource that cannot be decoded becomes a <see cref="MalformedResource"/>.</summary>
     public static PeerMessage ToRecord(this ReplicationMessage message) =>
-        PayloadOf(message) with
+        ReadPayload(message) with
         {
             Length = message.WireLength,
         };
 
-    private static PeerMessage PayloadOf(ReplicationMessage message) =>
+    private static PeerMessage ReadPayload(ReplicationMessage message) =>
         message switch
         {
             { Open: { } open } => new PeerOpen

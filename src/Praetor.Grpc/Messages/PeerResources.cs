@@ -46,11 +46,11 @@ internal static class PeerResources
                 _ when !ResourceUrls.IsKnown(url) => null,
                 _ when resource.TypeUrl != url => new MalformedResource("the resource has an unexpected type"),
                 ResourceUrls.Instances => new InstancesResource(
-                    Split(resource.Value, SizeLimits.Peers.InstancesOfService, InstanceOf)
+                    Split(resource.Value, SizeLimits.Peers.InstancesOfService, DecodeInstance)
                 ),
-                ResourceUrls.Names => new NamesResource(Split(resource.Value, SizeLimits.Peers.Names, TextOf)),
+                ResourceUrls.Names => new NamesResource(Split(resource.Value, SizeLimits.Peers.Names, DecodeText)),
                 ResourceUrls.Addresses => new AddressesResource(
-                    Split(resource.Value, SizeLimits.Peers.Addresses, TextOf)
+                    Split(resource.Value, SizeLimits.Peers.Addresses, DecodeText)
                 ),
                 _ => new RootsResource(BundleParser.ParseFrom(AtMost(resource.Value, BundleBytesMax, "it"))),
             };
@@ -69,7 +69,7 @@ internal static class PeerResources
         if (message.Service is { } service)
         {
             service.RaftIndex = null;
-            service.Proxy = service.Kind == ServiceKinds.Typical ? null : DestinationOf(service.Proxy);
+            service.Proxy = service.Kind == ServiceKinds.Typical ? null : KeepOnlyDestination(service.Proxy);
             service.Connect = service.Connect.PeerMeta is null ? null : service.Connect;
         }
 
@@ -85,7 +85,7 @@ internal static class PeerResources
     /// The configuration of a proxy and the definition of a check mean nothing in another cluster, and are not decoded
     /// further.
     /// </summary>
-    private static CheckServiceNode InstanceOf(ByteString bytes)
+    private static CheckServiceNode DecodeInstance(ByteString bytes)
     {
         var message = InstanceParser.ParseFrom(AtMost(bytes, SizeLimits.Peers.InstanceBytes, "an instance"));
         if (message.Checks.Count > SizeLimits.Peers.ChecksOfInstance)
@@ -95,7 +95,7 @@ internal static class PeerResources
             );
         }
 
-        message.Service?.Proxy = DestinationOf(message.Service.Proxy);
+        message.Service?.Proxy = KeepOnlyDestination(message.Service.Proxy);
         foreach (var check in message.Checks)
         {
             check.Definition = null;
@@ -104,14 +104,14 @@ internal static class PeerResources
         return message.ToRecord();
     }
 
-    private static Protos.ConnectProxyConfig DestinationOf(Protos.ConnectProxyConfig? proxy) =>
+    private static Protos.ConnectProxyConfig KeepOnlyDestination(Protos.ConnectProxyConfig? proxy) =>
         new()
         {
             DestinationServiceName = proxy?.DestinationServiceName ?? "",
             DestinationServiceId = proxy?.DestinationServiceId ?? "",
         };
 
-    private static string TextOf(ByteString bytes) => bytes.ToStringUtf8();
+    private static string DecodeText(ByteString bytes) => bytes.ToStringUtf8();
 
     private static ByteString AtMost(ByteString bytes, int lengthMax, string what) =>
         bytes.Length <= lengthMax

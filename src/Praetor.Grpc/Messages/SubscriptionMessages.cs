@@ -47,11 +47,11 @@ internal static class SubscriptionMessages
         {
             SnapshotBegin => new() { NewSnapshotToFollow = true },
             SnapshotEnd end => new() { Index = end.Index, EndOfSnapshot = true },
-            InstancesChanged { IsBatch: false } changed => EventOf(changed.Index, changed.Changes[0]),
+            InstancesChanged { IsBatch: false } changed => ToEvent(changed.Index, changed.Changes[0]),
             InstancesChanged changed => new()
             {
                 Index = changed.Index,
-                EventBatch = new() { Events = { changed.Changes.Select(change => EventOf(changed.Index, change)) } },
+                EventBatch = new() { Events = { changed.Changes.Select(change => ToEvent(changed.Index, change)) } },
             },
             EntriesChanged changed => OneOrBatch(
                 changed.Index,
@@ -59,7 +59,7 @@ internal static class SubscriptionMessages
                 static change =>
                     new()
                     {
-                        ConfigEntry = new() { Op = OpOf(change.IsGone), ConfigEntry = EntryMessage.Of(change.Entry) },
+                        ConfigEntry = new() { Op = ToOp(change.IsGone), ConfigEntry = EntryMessage.GetBytes(change.Entry) },
                     }
             ),
             NamesChanged changed => OneOrBatch(
@@ -70,7 +70,7 @@ internal static class SubscriptionMessages
                     {
                         Service = new()
                         {
-                            Op = OpOf(change.IsGone),
+                            Op = ToOp(change.IsGone),
                             Name = change.Name,
                             EnterpriseMeta = new(),
                         },
@@ -89,11 +89,11 @@ internal static class SubscriptionMessages
         {
             { EndOfSnapshot: true } => new SnapshotEnd(message.Index),
             { NewSnapshotToFollow: true } => new SnapshotBegin(),
-            { ServiceHealth: not null } => new InstancesChanged(message.Index, [ChangeOf(message)]),
+            { ServiceHealth: not null } => new InstancesChanged(message.Index, [ToChange(message)]),
             { ConfigEntry: not null }
             or { Service: not null }
             or { EventBatch.Events: [{ ServiceHealth: null }, ..] } => new UnreadEvent(message.ToByteArray()),
-            { EventBatch: { } batch } => new InstancesChanged(message.Index, batch.Events.ToRecords(ChangeOf) ?? [])
+            { EventBatch: { } batch } => new InstancesChanged(message.Index, batch.Events.ToRecords(ToChange) ?? [])
             {
                 IsBatch = true,
             },
@@ -113,16 +113,16 @@ internal static class SubscriptionMessages
             };
     }
 
-    private static Protos.CatalogOp OpOf(bool isGone) =>
+    private static Protos.CatalogOp ToOp(bool isGone) =>
         isGone ? Protos.CatalogOp.Deregister : Protos.CatalogOp.Register;
 
-    private static Protos.Event EventOf(ulong index, InstanceChange change) =>
+    private static Protos.Event ToEvent(ulong index, InstanceChange change) =>
         new()
         {
             Index = index,
             ServiceHealth = new()
             {
-                Op = OpOf(change.IsGone),
+                Op = ToOp(change.IsGone),
                 CheckServiceNode = (
                     change.IsGone ? DeregisteredInstance(change.Instance) : change.Instance
                 ).ToMessage(),
@@ -137,7 +137,7 @@ internal static class SubscriptionMessages
             Service = instance.Service,
         };
 
-    private static InstanceChange ChangeOf(Protos.Event message) =>
+    private static InstanceChange ToChange(Protos.Event message) =>
         new(
             (message.ServiceHealth?.CheckServiceNode ?? new()).ToRecord(),
             IsGone: message.ServiceHealth?.Op == Protos.CatalogOp.Deregister

@@ -46,7 +46,7 @@ internal sealed class AclService(IServerLink link) : ACLService.ACLServiceBase, 
             {
                 Token = new() { AccessorId = token.AccessorID, SecretId = token.SecretID },
             }
-            : throw new RpcException(StatusOf(error, otherwise: StatusCode.Unauthenticated));
+            : throw new RpcException(ToStatus(error, otherwise: StatusCode.Unauthenticated));
     }
 
     /// <summary>Unlike the HTTP route, this succeeds for a token that is gone.</summary>
@@ -60,11 +60,11 @@ internal sealed class AclService(IServerLink link) : ACLService.ACLServiceBase, 
         var logout = new AclLogoutRequest { Token = request.Token, Datacenter = request.Datacenter };
         var result = await link.CallAsync(AclMethods.Logout, logout, context.CancellationToken);
         return result.Error is { IsAclNotFound: false } error
-            ? throw new RpcException(StatusOf(error, otherwise: StatusCode.Internal))
+            ? throw new RpcException(ToStatus(error, otherwise: StatusCode.Internal))
             : new LogoutResponse();
     }
 
-    private static Status StatusOf(RpcError error, StatusCode otherwise)
+    private static Status ToStatus(RpcError error, StatusCode otherwise)
     {
         var text = error.OriginalText;
         return error.Kind switch

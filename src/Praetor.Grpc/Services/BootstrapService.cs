@@ -38,7 +38,7 @@ internal sealed class BootstrapService(IDataplaneCalls calls) : DataplaneService
             Supported = it != DataplaneFeatures.Fips,
         });
         return await calls.AuthorizeFeaturesAsync(context.Token(), context.CancellationToken) is { } denial
-            ? throw DataplaneReplies.ExceptionOf(denial)
+            ? throw DataplaneReplies.ToException(denial)
             : new() { SupportedDataplaneFeatures = { features } };
     }
 
@@ -64,7 +64,7 @@ internal sealed class BootstrapService(IDataplaneCalls calls) : DataplaneService
         var (node, service, datacenter) = found.OrThrow();
         return new GetEnvoyBootstrapParamsResponse
         {
-            ServiceKind = KindOf(service.Kind),
+            ServiceKind = ToKind(service.Kind),
             Service =
                 service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName : service.Service,
             Namespace = "default",
@@ -73,15 +73,15 @@ internal sealed class BootstrapService(IDataplaneCalls calls) : DataplaneService
             Config = DynamicMessage.ToBytes(service.Proxy.Config),
             NodeId = node.ID,
             NodeName = node.Name,
-            AccessLogs = { AccessLogsOf(service.Proxy) },
+            AccessLogs = { FormatAccessLogs(service.Proxy) },
         };
     }
 
-    private static string[] AccessLogsOf(Model.Proxies.ConnectProxyConfig proxy)
+    private static string[] FormatAccessLogs(Model.Proxies.ConnectProxyConfig proxy)
     {
         try
         {
-            return AccessLogJson.Of(proxy.AccessLogs) is { } log ? [log.ToJsonString()] : [];
+            return AccessLogJson.Build(proxy.AccessLogs) is { } log ? [log.ToJsonString()] : [];
         }
         catch (JsonException wrong)
         {
@@ -91,7 +91,7 @@ internal sealed class BootstrapService(IDataplaneCalls calls) : DataplaneService
         }
     }
 
-    private static ServiceKind KindOf(string kind) =>
+    private static ServiceKind ToKind(string kind) =>
         kind switch
         {
             ServiceKinds.Typical => ServiceKind.Typical,

@@ -38,7 +38,7 @@ internal sealed class CAService(IServerLink link, IDataplaneCalls calls)
             {
                 ActiveRootId = roots.ActiveRootID,
                 TrustDomain = roots.TrustDomain,
-                Roots = { roots.Roots.Each(MessageOf) },
+                Roots = { roots.Roots.Each(ToRootMessage) },
             },
             context.CancellationToken
         );
@@ -55,7 +55,7 @@ internal sealed class CAService(IServerLink link, IDataplaneCalls calls)
         return new SignResponse { CertPem = leaf.CertPEM };
     }
 
-    private static Protos.CARoot MessageOf(Model.Mesh.CARoot root) =>
+    private static Protos.CARoot ToRootMessage(Model.Mesh.CARoot root) =>
         new()
         {
             Id = root.ID,

@@ -8,7 +8,7 @@ internal static class DataplaneReplies
 {
     /// <exception cref="RpcException">The result is an error.</exception>
     public static T OrThrow<T>(this RpcResult<T> result) =>
-        result.TryGet(out var value, out var error) ? value : throw ExceptionOf(error);
+        result.TryGet(out var value, out var error) ? value : throw ToException(error);
 
     /// <summary>Sends a message for each value, until an error ends the call.</summary>
     public static async Task SendEachAsync<T, TMessage>(
@@ -27,7 +27,7 @@ internal static class DataplaneReplies
     /// <summary>
     /// After ResourceExhausted a client tries another server, and after Unavailable the same one again.
     /// </summary>
-    public static RpcException ExceptionOf(RpcError error)
+    public static RpcException ToException(RpcError error)
     {
         var code = (error.Kind, error.Code) switch
         {

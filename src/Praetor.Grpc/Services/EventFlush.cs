@@ -25,21 +25,21 @@ internal sealed class EventFlush(PipeWriter body, BudgetClaim claim)
     /// <exception cref="RpcException">The budget has no room for the event.</exception>
     public async ValueTask WaitAsync(SubscriptionEvent kept)
     {
-        if (!Pending.IsCompleted && !claim.TryResize(MemoryOf(kept)))
+        if (!Pending.IsCompleted && !claim.TryResize(EstimateMemory(kept)))
         {
-            throw ReplyWriter.Reject(claim, MemoryOf(kept));
+            throw ReplyWriter.Reject(claim, EstimateMemory(kept));
         }
 
         await Pending;
         claim.TryResize(0);
     }
 
-    private static long MemoryOf(SubscriptionEvent kept) =>
+    private static long EstimateMemory(SubscriptionEvent kept) =>
         kept switch
         {
-            InstancesChanged batch => HeapSize.OfList(batch.Changes, static it => it.Instance.HeapBytes()),
-            EntriesChanged batch => HeapSize.OfList(batch.Changes, static it => it.Entry.Content.HeapBytes()),
-            NamesChanged batch => HeapSize.OfList(batch.Changes, static it => HeapSize.OfText(it.Name)),
+            InstancesChanged batch => HeapSize.EstimateList(batch.Changes, static it => it.Instance.HeapBytes()),
+            EntriesChanged batch => HeapSize.EstimateList(batch.Changes, static it => it.Entry.Content.HeapBytes()),
+            NamesChanged batch => HeapSize.EstimateList(batch.Changes, static it => HeapSize.EstimateText(it.Name)),
             UnreadEvent unread => unread.Message.Length,
             _ => 0,
         };

@@ -9,7 +9,7 @@ public static class ExternalServices
     /// <summary>The services that only servers offer.</summary>
     /// <param name="link">Authorizes and executes RPC methods.</param>
     /// <param name="dataplanes">Authorizes and executes the dataplane calls that are not RPC methods.</param>
-    public static IEnumerable<IGrpcService> OfServer(IServerLink link, IDataplaneCalls dataplanes) =>
+    public static IEnumerable<IGrpcService> CreateForServer(IServerLink link, IDataplaneCalls dataplanes) =>
         [
             new AclService(link),
             new CAService(link, dataplanes),
@@ -21,9 +21,9 @@ public static class ExternalServices
     /// The service for the servers of peers. The server port has it too: Consul's followers forward the exchange of a
     /// secret there.
     /// </summary>
-    public static IGrpcService OfPeers(IServerLink link, IPeerAcceptor acceptor) =>
+    public static IGrpcService CreateForPeers(IServerLink link, IPeerAcceptor acceptor) =>
         new PeerStreamService(link, acceptor);
 
     /// <summary>The service that every agent has.</summary>
-    public static IGrpcService OfDns(DnsRelay relay) => new DnsRelayService(relay);
+    public static IGrpcService CreateForDns(DnsRelay relay) => new DnsRelayService(relay);
 }

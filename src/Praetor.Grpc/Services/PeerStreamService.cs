@@ -45,7 +45,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
             : throw new RpcException(
                 error.Kind == RpcErrorKind.PermissionDenied
                     ? new Status(StatusCode.PermissionDenied, error.Text)
-                    : PeeringsService.StatusOf(error),
+                    : PeeringsService.ToStatus(error),
                 ErrorTrailer.Create(error)
             );
     }
@@ -87,7 +87,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
                 incoming.Current.ClearPayload();
                 return message;
             }
-            catch (Exception ended) when (StatusOf(ended) is { } status)
+            catch (Exception ended) when (ToStatus(ended) is { } status)
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 return new PeerStreamEnd(status);
@@ -106,7 +106,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
                 await outgoing.WriteAsync(encoded, cancellationToken);
                 return null;
             }
-            catch (Exception ended) when (StatusOf(ended) is { } status)
+            catch (Exception ended) when (ToStatus(ended) is { } status)
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 return status;
@@ -116,7 +116,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
         /// <summary>
         /// Converts the exceptions of a closed call to a status. Returns null for any other exception.
         /// </summary>
-        private static CallStatus? StatusOf(Exception ended) =>
+        private static CallStatus? ToStatus(Exception ended) =>
             ended switch
             {
                 RpcException failure => failure.Status.ToCallStatus(),

@@ -121,7 +121,7 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
     /// Converts an error to Consul's status. Only a rejected peering secret gets PermissionDenied. Clients recognize an
     /// ACL denial by its text.
     /// </summary>
-    public static Status StatusOf(RpcError error) =>
+    public static Status ToStatus(RpcError error) =>
         new(
             error switch
             {
@@ -148,12 +148,12 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
 
         if (!(await link.CallAsync(method, request, context.CancellationToken)).TryGet(out var reply, out var error))
         {
-            throw new RpcException(StatusOf(error), ErrorTrailer.Create(error));
+            throw new RpcException(ToStatus(error), ErrorTrailer.Create(error));
         }
 
         if (reply is QueryMeta meta)
         {
-            await context.WriteResponseHeadersAsync(QueryHeaders.Of(meta));
+            await context.WriteResponseHeadersAsync(QueryHeaders.Build(meta));
         }
 
         return reply;

@@ -23,11 +23,11 @@ internal sealed class ServerListService(IDataplaneCalls calls)
     ) =>
         responseStream.SendEachAsync(
             calls.WatchServersAsync(context.Token(), context.CancellationToken),
-            servers => new WatchServersResponse { Servers = { servers.Select(it => MessageOf(it, request.Wan)) } },
+            servers => new WatchServersResponse { Servers = { servers.Select(it => ToServerMessage(it, request.Wan)) } },
             context.CancellationToken
         );
 
-    private static Protos.Server MessageOf(ReadyServer server, bool isWan) =>
+    private static Protos.Server ToServerMessage(ReadyServer server, bool isWan) =>
         new()
         {
             Id = server.Id,

@@ -14,7 +14,7 @@ public static class ServerPortServices
     /// Serves subscriptions. If null, they fail with Unimplemented (<c>rpc.enable_streaming</c>).
     /// </param>
     /// <param name="reads">Records the subscribers. May be null.</param>
-    public static IEnumerable<IGrpcService> Of(
+    public static IEnumerable<IGrpcService> Create(
         IServerLink link,
         IDataplaneCalls dataplanes,
         ISubscriptions? subscriptions,

@@ -82,7 +82,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
                 return end.Status.ToStatus();
             }
 
-            var length = LengthOf(events.Current);
+            var length = EstimateLength(events.Current);
             if (length > BatchLengthMax)
             {
                 return TooLong;
@@ -108,20 +108,20 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
     /// Estimates the length before the message is built. Each instance repeats its node's checks, so a small write can
     /// produce gigabytes.
     /// </summary>
-    private static long LengthOf(SubscriptionEvent it) =>
+    private static long EstimateLength(SubscriptionEvent it) =>
         it switch
         {
-            InstancesChanged { Changes.Count: > 1 } batch => SumOf(
+            InstancesChanged { Changes.Count: > 1 } batch => SumUpToLimit(
                 batch.Changes.Select(static change => WireRecords.GetLength(change.Instance))
             ),
-            EntriesChanged batch => SumOf(
+            EntriesChanged batch => SumUpToLimit(
                 batch.Changes.Select(static change => (long)change.Entry.Content.Encoded.Length)
             ),
             _ => 0,
         };
 
     /// <summary>Stops adding as soon as the sum exceeds the limit.</summary>
-    private static long SumOf(IEnumerable<long> lengths)
+    private static long SumUpToLimit(IEnumerable<long> lengths)
     {
         var sum = 0L;
         foreach (var length in lengths)

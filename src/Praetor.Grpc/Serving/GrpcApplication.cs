@@ -42,11 +42,11 @@ internal sealed partial class GrpcApplication(
         var path = context.Request.Path.Value ?? "";
         if (!methods.TryGetValue(path, out var method))
         {
-            End(context, UnknownStatusOf(path));
+            End(context, BuildUnknownStatus(path));
             return;
         }
 
-        var client = ClientOf(context, method.Limits);
+        var client = IdentifyClient(context, method.Limits);
         var kind = method.Limits.Type == MethodType.Unary ? RequestKind.Brief : RequestKind.Stream;
         using var lease = client.TryLease(kind, MemoryCosts.Request + MemoryCosts.Http2Stream);
         if (lease is null)
@@ -61,7 +61,7 @@ internal sealed partial class GrpcApplication(
         {
             if (await client.AdmitAsync(kind) is { } reason)
             {
-                End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.Of(reason).Text));
+                End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.FromReason(reason).Text));
                 return;
             }
 
@@ -81,17 +81,17 @@ internal sealed partial class GrpcApplication(
     /// <summary>
     /// Subscriptions and peering streams carry their secret in the first message, so they are charged to their address.
     /// </summary>
-    private QueueClient ClientOf(HttpContext context, MethodLimits method)
+    private QueueClient IdentifyClient(HttpContext context, MethodLimits method)
     {
         var token = context.Request.Headers[TokenHeader.Name].ToString();
         var address = context.Connection.RemoteIpAddress;
         return token.Length == 0 && (method.Type == MethodType.ServerStreaming || method.OpensWithSecret)
-            ? queue.GetClient(ClientId.OfAddress(address))
+            ? queue.GetClient(ClientId.FromAddress(address))
             : queue.GetClient(token, address);
     }
 
     /// <summary>Uses the texts of Go's gRPC library, from which a client can tell whether a service exists.</summary>
-    private Status UnknownStatusOf(string path)
+    private Status BuildUnknownStatus(string path)
     {
         var names = path.Trim('/')
             .Split('/', 2)
@@ -151,7 +151,7 @@ internal sealed partial class GrpcApplication(
             failure ??= unsent;
         }
 
-        if (failure is not null && StatusOf(failure, context) is { } status)
+        if (failure is not null && ToStatus(failure, context) is { } status)
         {
             End(context, status);
         }
@@ -160,7 +160,7 @@ internal sealed partial class GrpcApplication(
     /// <summary>
     /// Null if the client cancelled the call, disconnected or stopped reading, so that no status can be sent.
     /// </summary>
-    private Status? StatusOf(Exception failure, HttpContext context)
+    private Status? ToStatus(Exception failure, HttpContext context)
     {
         switch (failure)
         {

@@ -51,7 +51,7 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
         UnaryServerMethod<TRequest, TResponse>? handler
     ) =>
         _methods.Add(it =>
-            it.AddUnaryMethod(WithParser(method), [LimitsOf(method)], (_, request, call) => handler!(request, call))
+            it.AddUnaryMethod(WithParser(method), [BuildLimits(method)], (_, request, call) => handler!(request, call))
         );
 
     public override void AddMethod<TRequest, TResponse>(
@@ -61,7 +61,7 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
         _methods.Add(it =>
             it.AddServerStreamingMethod(
                 WithParser(method),
-                [LimitsOf(method)],
+                [BuildLimits(method)],
                 (_, request, replies, call) => handler!(request, replies, call)
             )
         );
@@ -73,7 +73,7 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
         _methods.Add(it =>
             it.AddDuplexStreamingMethod(
                 WithParser(method),
-                [LimitsOf(method)],
+                [BuildLimits(method)],
                 (_, requests, replies, call) => handler!(requests, replies, call)
             )
         );
@@ -127,15 +127,15 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
         return library.BuildServiceProvider();
     }
 
-    private MethodLimits LimitsOf<TRequest, TResponse>(Method<TRequest, TResponse> method) =>
-        new(method.FullName, method.Type, RequestOf<TRequest>().LengthMax)
+    private MethodLimits BuildLimits<TRequest, TResponse>(Method<TRequest, TResponse> method) =>
+        new(method.FullName, method.Type, GetAcceptedRequest<TRequest>().LengthMax)
         {
-            OpensWithSecret = RequestOf<TRequest>().OpensWithSecret,
+            OpensWithSecret = GetAcceptedRequest<TRequest>().OpensWithSecret,
         };
 
     private Method<TRequest, TResponse> WithParser<TRequest, TResponse>(Method<TRequest, TResponse> method)
     {
-        var (parser, _, isCheap, _) = RequestOf<TRequest>();
+        var (parser, _, isCheap, _) = GetAcceptedRequest<TRequest>();
         var requests = Marshallers.Create(
             method.RequestMarshaller.ContextualSerializer,
             payload =>
@@ -154,7 +154,7 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
         return message;
     }
 
-    private Accepted RequestOf<TRequest>()
+    private Accepted GetAcceptedRequest<TRequest>()
     {
         Invariant.Check(
             _requests.TryGetValue(typeof(TRequest), out var request),

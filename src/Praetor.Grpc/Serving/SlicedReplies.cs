@@ -45,7 +45,7 @@ public sealed class SlicedReplies<T>(
         await using var reset = cancellationToken.Register(http.Abort);
         await http.Response.StartAsync(cancellationToken);
         var body = http.Response.BodyWriter;
-        body.Write(PrefixOf(length));
+        body.Write(EncodePrefix(length));
         foreach (var piece in pieces)
         {
             length -= piece.Length;
@@ -70,7 +70,7 @@ public sealed class SlicedReplies<T>(
     /// "Not compressed" and the length: https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md,
     /// Length-Prefixed-Message.
     /// </summary>
-    private static byte[] PrefixOf(int length)
+    private static byte[] EncodePrefix(int length)
     {
         var prefix = new byte[1 + sizeof(int)];
         BinaryPrimitives.WriteInt32BigEndian(prefix.AsSpan(1), length);

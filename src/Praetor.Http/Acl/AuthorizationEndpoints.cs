@@ -34,7 +34,7 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
 
         var request = new AclAuthorizeRequest
         {
-            Datacenter = DatacenterOf(exchange),
+            Datacenter = ReadDatacenter(exchange),
             Token = exchange.Token,
             AllowStale = true,
             Requests = queries,
@@ -110,16 +110,16 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
         var accessor = exchange.Query.Get("accessor");
         if (accessor.Length > 0)
         {
-            return RemotePermissions.OfAccessorAsync(exchange, agent, accessor);
+            return RemotePermissions.ResolveByAccessorAsync(exchange, agent, accessor);
         }
 
-        if (DatacenterOf(exchange) != agent.Datacenter)
+        if (ReadDatacenter(exchange) != agent.Datacenter)
         {
-            return RemotePermissions.OfCallerAsync(exchange, agent);
+            return RemotePermissions.ResolveCallerAsync(exchange, agent);
         }
 
         return agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
     }
 
-    private string DatacenterOf(ApiExchange exchange) => ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
+    private string ReadDatacenter(ApiExchange exchange) => ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
 }

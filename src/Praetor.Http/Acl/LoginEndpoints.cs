@@ -66,7 +66,7 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
                         method,
                         requestOf(body) with
                         {
-                            Datacenter = DatacenterOf(exchange),
+                            Datacenter = ReadDatacenter(exchange),
                         },
                         exchange.Aborted
                     );
@@ -82,7 +82,7 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
     private async ValueTask LogoutAsync(ApiExchange exchange)
     {
         // Do not fall back to the agent's default token, because any client could then delete it.
-        var request = new AclLogoutRequest { Datacenter = DatacenterOf(exchange), Token = exchange.PresentedToken };
+        var request = new AclLogoutRequest { Datacenter = ReadDatacenter(exchange), Token = exchange.PresentedToken };
         if (request.Token.Length == 0)
         {
             await exchange.RespondWithErrorAsync(
@@ -104,5 +104,5 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
             reply => exchange.RespondWithJsonListAsync(reply.AuthMethods ?? [])
         );
 
-    private string DatacenterOf(ApiExchange exchange) => ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
+    private string ReadDatacenter(ApiExchange exchange) => ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
 }

@@ -15,7 +15,7 @@ namespace Praetor.Http.Acl;
 internal static class RemotePermissions
 {
     /// <summary>Resolves the permissions of a token by its accessor ID. The caller needs <c>acl:read</c>.</summary>
-    public static ValueTask<RpcResult<Authorizer>> OfAccessorAsync(
+    public static ValueTask<RpcResult<Authorizer>> ResolveByAccessorAsync(
         ApiExchange exchange,
         ApiAgent agent,
         string accessor
@@ -34,7 +34,7 @@ internal static class RemotePermissions
     /// <summary>
     /// Resolves the request's permissions in another datacenter, where a local token counts as the anonymous token.
     /// </summary>
-    public static async ValueTask<RpcResult<Authorizer>> OfCallerAsync(ApiExchange exchange, ApiAgent agent)
+    public static async ValueTask<RpcResult<Authorizer>> ResolveCallerAsync(ApiExchange exchange, ApiAgent agent)
     {
         var resolved = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
         var isLocal = resolved.TryGet(out var here, out _) && here.Token is { Local: true };
@@ -63,6 +63,6 @@ internal static class RemotePermissions
             Expanded = true,
         };
         var result = await agent.Server.CallAsync(AclMethods.TokenRead, request, exchange.Aborted);
-        return ExpandedTokens.PermissionsOf(result, request.Datacenter);
+        return ExpandedTokens.ToPermissions(result, request.Datacenter);
     }
 }

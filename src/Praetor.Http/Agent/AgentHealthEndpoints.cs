@@ -58,8 +58,8 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
             return exchange.RespondWithErrorAsync(denial);
         }
 
-        var health = HealthOf(view, entry);
-        return RespondAsync(exchange, StatusOf(health.AggregatedStatus), health.AggregatedStatus, health);
+        var health = BuildHealth(view, entry);
+        return RespondAsync(exchange, ToStatusCode(health.AggregatedStatus), health.AggregatedStatus, health);
     }
 
     private ValueTask ByNameAsync(ApiExchange exchange, Authorizer authorizer)
@@ -78,14 +78,14 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
         var view = agent.Agent.Local.View;
         AgentServiceHealth[] instances =
         [
-            .. view.LiveServices.Where(entry => entry.Service.Service == name).Select(entry => HealthOf(view, entry)),
+            .. view.LiveServices.Where(entry => entry.Service.Service == name).Select(entry => BuildHealth(view, entry)),
         ];
         var worst =
             instances.Length == 0 ? "" : instances.MaxBy(static it => Severity(it.AggregatedStatus))!.AggregatedStatus; // There is one.
         var (status, reason) =
             instances.Length == 0
                 ? (StatusCodes.Status404NotFound, $"ServiceName {name} Not Found")
-                : (StatusOf(worst), worst);
+                : (ToStatusCode(worst), worst);
         exchange.Headers["X-Consul-Reason"] = reason;
         return WantsText(exchange)
             ? exchange.RespondWithTextAsync(status, reason, PlainText)
@@ -110,7 +110,7 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
             ? format == "text"
             : exchange.RequestHeaders.Accept.ToString().StartsWith("text/plain", StringComparison.Ordinal);
 
-    private AgentServiceHealth HealthOf(LocalView view, ServiceEntry entry)
+    private AgentServiceHealth BuildHealth(LocalView view, ServiceEntry entry)
     {
         var checks = view.ChecksFor(entry.Service.ID).Select(static it => it.Check).ToList();
         return new AgentServiceHealth
@@ -137,7 +137,7 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
             _ => 3,
         };
 
-    private static int StatusOf(string status) =>
+    private static int ToStatusCode(string status) =>
         status switch
         {
             HealthStatus.Passing => StatusCodes.Status200OK,

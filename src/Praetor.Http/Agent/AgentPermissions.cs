@@ -48,7 +48,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
             return false;
         }
 
-        if (authorizer.AllowsEverything || faultOf(RegistrationsOf(exchange, authorizer)) is not { } fault)
+        if (authorizer.AllowsEverything || faultOf(CreateRegistrationPermissions(exchange, authorizer)) is not { } fault)
         {
             return true;
         }
@@ -73,7 +73,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
             exchange.Aborted
         );
         var rejection = resolved.TryGet(out var authorizer, out var unknown)
-            ? RegistrationsOf(exchange, authorizer).RegisterSidecar(owner, sidecar)
+            ? CreateRegistrationPermissions(exchange, authorizer).RegisterSidecar(owner, sidecar)
             : unknown;
         if (rejection is not null)
         {
@@ -144,7 +144,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
     public bool Reads(Authorizer authorizer, string service) =>
         service.Length > 0 ? authorizer.CanReadService(service) : authorizer.CanReadNode(agent.NodeName);
 
-    private RegistrationPermissions RegistrationsOf(ApiExchange exchange, Authorizer authorizer) =>
+    private RegistrationPermissions CreateRegistrationPermissions(ApiExchange exchange, Authorizer authorizer) =>
         new(authorizer, agent.Agent.Local.View, agent.NodeName)
         {
             ProbesNeedNodeWrite = agent.Agent.Config.Machines.RestrictsRemoteChecks && !exchange.IsFromLocalHost,

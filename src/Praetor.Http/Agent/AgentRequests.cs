@@ -48,7 +48,7 @@ internal static class AgentRequests
             return exchange.RespondWithErrorAsync(new RpcError(RpcErrorCode.PermissionDenied, fault.Text));
         }
 
-        return exchange.RespondWithTextAsync(StatusOf(fault.Kind), fault.Text);
+        return exchange.RespondWithTextAsync(ToStatusCode(fault.Kind), fault.Text);
     }
 
     /// <summary>The value of <c>?enable=</c>; null with an error text if it is missing or not valid.</summary>
@@ -102,7 +102,7 @@ internal static class AgentRequests
         return matching;
     }
 
-    private static int StatusOf(RegistrationFaultKind kind) =>
+    private static int ToStatusCode(RegistrationFaultKind kind) =>
         kind switch
         {
             RegistrationFaultKind.Invalid => StatusCodes.Status400BadRequest,

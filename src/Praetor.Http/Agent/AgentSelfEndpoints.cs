@@ -165,7 +165,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         json.WritePropertyName("Stats");
         JsonWrite.Map(
             json,
-            AgentStats.Of(local, agent.Control.ServerStats()),
+            AgentStats.Collect(local, agent.Control.ServerStats()),
             static (it, group) => JsonWrite.Map(it, group, static (to, value) => to.WriteStringValue(value))
         );
         json.WritePropertyName("Meta");
@@ -203,7 +203,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         var node = agent.Agent.Config.Node;
         json.WriteStartObject();
         json.WriteString("Datacenter", node.Datacenter);
-        json.WriteString("PrimaryDatacenter", PrimaryOf(node));
+        json.WriteString("PrimaryDatacenter", GetPrimaryDatacenter(node));
         json.WriteString("NodeName", node.Name);
         json.WriteString("NodeID", agent.Agent.NodeId);
         json.WriteString("Revision", Release.Revision);
@@ -213,6 +213,6 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         json.WriteEndObject();
     }
 
-    private static string PrimaryOf(NodeConfig node) =>
+    private static string GetPrimaryDatacenter(NodeConfig node) =>
         node.PrimaryDatacenter.Length > 0 ? node.PrimaryDatacenter : node.Datacenter;
 }

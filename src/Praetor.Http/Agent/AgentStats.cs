@@ -11,7 +11,7 @@ namespace Praetor.Http.Agent;
 /// <summary>The statistics that <c>consul info</c> shows, by group and name.</summary>
 internal static class AgentStats
 {
-    public static SortedList<string, IReadOnlyDictionary<string, string>> Of(
+    public static SortedList<string, IReadOnlyDictionary<string, string>> Collect(
         LocalAgent agent,
         IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> server
     )

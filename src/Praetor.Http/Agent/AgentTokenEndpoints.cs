@@ -43,7 +43,7 @@ internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         var name = exchange.PathRestText();
-        if (KindOf(name) is not { } kind)
+        if (ParseKind(name) is not { } kind)
         {
             await exchange.RespondWithTextAsync(
                 StatusCodes.Status404NotFound,
@@ -59,7 +59,7 @@ internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    private static AgentTokenKind? KindOf(string name) =>
+    private static AgentTokenKind? ParseKind(string name) =>
         name switch
         {
             "default" or "acl_token" => AgentTokenKind.Default,

@@ -159,7 +159,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (held && await WarningOfAsync(exchange, entry) is { } warning)
+        if (held && await FindWarningAsync(exchange, entry) is { } warning)
         {
             exchange.Headers["X-Praetor-Warning"] = warning;
         }
@@ -168,7 +168,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
     }
 
     /// <summary>Null unless the config entry may make built-in proxies close their listeners.</summary>
-    private async ValueTask<string?> WarningOfAsync(ApiExchange exchange, ConfigEntry entry)
+    private async ValueTask<string?> FindWarningAsync(ApiExchange exchange, ConfigEntry entry)
     {
         if (BuiltInProxySupport.UnsupportedIn(entry) is not { } extension)
         {
@@ -192,7 +192,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             && !agent.Agent.Pools.HasConsulServer
             && (await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)).TryGet(out var permissions, out _)
             && permissions.MissingForFindings().Count == 0;
-        return BuiltInProxySupport.WarningOf(extension, reply?.Proxies ?? [], isComplete);
+        return BuiltInProxySupport.BuildWarning(extension, reply?.Proxies ?? [], isComplete);
     }
 
     /// <summary>

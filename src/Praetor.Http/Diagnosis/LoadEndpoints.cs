@@ -28,7 +28,7 @@ internal sealed class LoadEndpoints(ApiAgent agent)
     {
         if (await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
         {
-            await exchange.RespondWithJsonAsync(agent.Agent.Telemetry.LoadOf(agent.Agent.Config.Node));
+            await exchange.RespondWithJsonAsync(agent.Agent.Telemetry.CopyLoad(agent.Agent.Config.Node));
         }
     }
 

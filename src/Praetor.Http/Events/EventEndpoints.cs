@@ -118,7 +118,7 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
         var named = await agent.Agent.Events.ListAsync(IsNamed, knownIndex: 0, TimeSpan.Zero, exchange.Aborted);
         var events = current.Readable(named, CanRead);
         MetaHeaders.SetFiltered(exchange.Headers, current, events.Count < named.Count);
-        exchange.Headers["X-Consul-Index"] = EventIndex.Of(events).ToString(CultureInfo.InvariantCulture);
+        exchange.Headers["X-Consul-Index"] = EventIndex.Compute(events).ToString(CultureInfo.InvariantCulture);
         await exchange.RespondWithJsonListAsync(events);
 
         bool IsNamed(UserEvent it) => name.Length == 0 || it.Name == name;

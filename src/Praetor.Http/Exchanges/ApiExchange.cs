@@ -182,7 +182,7 @@ internal sealed partial class ApiExchange : IDisposable
         var body = await ReadBodyAsync(lengthMax, CopiesOfJson);
         if (body.Bytes is { } json)
         {
-            await HoldBodyAsync(json.Length, DecodedSize.OfJson(json));
+            await HoldBodyAsync(json.Length, DecodedSize.FromJson(json));
         }
 
         return body;

@@ -9,7 +9,7 @@ internal static class ClientSource
     /// The first address of <c>X-Forwarded-For</c> if it is one, or else that of the connection; empty for a unix
     /// socket.
     /// </summary>
-    public static string AddressOf(ApiExchange exchange)
+    public static string ReadAddress(ApiExchange exchange)
     {
         var forwarded = exchange.RequestHeaders["X-Forwarded-For"].ToString();
         var first = forwarded.Split(',', 2)[0].Trim();

@@ -12,7 +12,7 @@ internal static class ErrorResponses
     public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, RpcError error)
     {
         exchange.Denial = error.Kind == RpcErrorKind.PermissionDenied ? error : null;
-        return exchange.RespondWithErrorAsync(StatusOf(error), error);
+        return exchange.RespondWithErrorAsync(ToStatusCode(error), error);
     }
 
     /// <summary>
@@ -80,7 +80,7 @@ internal static class ErrorResponses
             )
         );
 
-    private static int StatusOf(RpcError error) =>
+    private static int ToStatusCode(RpcError error) =>
         error.Kind switch
         {
             RpcErrorKind.PermissionDenied => StatusCodes.Status403Forbidden,

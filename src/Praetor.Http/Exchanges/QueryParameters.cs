@@ -58,15 +58,15 @@ internal sealed class QueryParameters
     public string Get(string name) => Find(name) is var at && at >= 0 ? _parameters[at].Value : "";
 
     /// <summary>Every value of the parameter, in order.</summary>
-    public IEnumerable<string> All(string name) => Has(name) ? ValuesOf(name) : [];
+    public IEnumerable<string> All(string name) => Has(name) ? ListValues(name) : [];
 
-    private IEnumerable<string> ValuesOf(string name) =>
+    private IEnumerable<string> ListValues(string name) =>
         _parameters.Where(it => it.Key == name).Select(static it => it.Value);
 
-    private int Find(string name) => (_initials & InitialOf(name)) == 0 ? -1 : Search(name);
+    private int Find(string name) => (_initials & GetFirstLetterBit(name)) == 0 ? -1 : Search(name);
 
     // A shift takes its count modulo 64.
-    private static ulong InitialOf(string name) => 1UL << (name.Length > 0 ? name[0] : 0);
+    private static ulong GetFirstLetterBit(string name) => 1UL << (name.Length > 0 ? name[0] : 0);
 
     private int Search(string name)
     {
@@ -98,7 +98,7 @@ internal sealed class QueryParameters
         }
 
         _parameters.Add(KeyValuePair.Create(decodedName, decodedValue));
-        _initials |= InitialOf(decodedName);
+        _initials |= GetFirstLetterBit(decodedName);
         return true;
     }
 

@@ -80,7 +80,7 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
             Datacenter = agent.Datacenter,
             Token = exchange.Token,
             UseCache = config.Http.UseCache,
-            Match = IntentionQueryMatch.OfDestination(target),
+            Match = IntentionQueryMatch.ForDestination(target),
         };
         if (
             !(await Reads.RequestAsync(exchange, agent, IntentionMethods.Match, request)).TryGet(
@@ -104,13 +104,13 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
         {
             Authorized = IntentionSet.AllowsConnection(deciding, config.Acl.Settings.AllowsWithoutIntention),
             Reason =
-                deciding is not null ? ReasonOf(deciding)
+                deciding is not null ? FormatReason(deciding)
                 : config.Acl.Settings.DefaultIntentionPolicy.Length > 0 ? "Default intention policy"
                 : "Default behavior configured by ACLs",
         };
     }
 
-    private static string ReasonOf(Intention it)
+    private static string FormatReason(Intention it)
     {
         var (layer, decision) = it.Permissions is { Count: > 0 and var count }
             ? ("L7", $"Permissions: {count}")

@@ -47,7 +47,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         );
 
     private ValueTask MatchAsync(ApiExchange exchange) =>
-        IntentionNames.MatchOf(exchange.Query).TryGet(out var match, out var rejection)
+        IntentionNames.ParseMatch(exchange.Query).TryGet(out var match, out var rejection)
             ? Reads.ReadCatalogAsync(
                 exchange,
                 agent,
@@ -86,7 +86,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: false).TryGet(out var ends, out var rejection))
+        if (!IntentionNames.ParseEnds(exchange.Query, allowsPeer: false).TryGet(out var ends, out var rejection))
         {
             await exchange.RespondWithErrorAsync(rejection);
             return;
@@ -114,7 +114,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
     private async ValueTask ExactAsync(ApiExchange exchange)
     {
         var isRead = HttpMethods.IsGet(exchange.Method);
-        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: isRead).TryGet(out var ends, out var rejection))
+        if (!IntentionNames.ParseEnds(exchange.Query, allowsPeer: isRead).TryGet(out var ends, out var rejection))
         {
             await exchange.RespondWithErrorAsync(rejection);
             return;

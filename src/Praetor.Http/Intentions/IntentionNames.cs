@@ -14,7 +14,7 @@ internal static class IntentionNames
     private const string PeerPrefix = "peer:";
 
     /// <summary>The parameters <c>source</c> and <c>destination</c>.</summary>
-    public static RpcResult<IntentionQueryExact> EndsOf(QueryParameters query, bool allowsPeer)
+    public static RpcResult<IntentionQueryExact> ParseEnds(QueryParameters query, bool allowsPeer)
     {
         if ((ValidateNotMissing(query, "source") ?? ValidateNotMissing(query, "destination")) is { } missing)
         {
@@ -47,7 +47,7 @@ internal static class IntentionNames
     }
 
     /// <summary>The parameters <c>by</c> and <c>name</c>.</summary>
-    public static RpcResult<IntentionQueryMatch> MatchOf(QueryParameters query)
+    public static RpcResult<IntentionQueryMatch> ParseMatch(QueryParameters query)
     {
         var by = query.Get("by");
         var rejection = by is IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination

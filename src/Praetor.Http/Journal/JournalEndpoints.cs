@@ -32,7 +32,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
         ];
 
     private static IEnumerable<string> ListConsulPaths(QueryParameters query) =>
-        (SelectionOf(query).Kinds is { Count: > 0 } kinds ? kinds : JournalKinds.All).SelectMany<string, string>(
+        (ParseSelection(query).Kinds is { Count: > 0 } kinds ? kinds : JournalKinds.All).SelectMany<string, string>(
             static kind =>
                 kind switch
                 {
@@ -61,7 +61,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
             && !int.TryParse(query.Get("limit"), NumberStyles.None, CultureInfo.InvariantCulture, out limit)
                 ? "limit must be a number"
             : null;
-        var request = SelectionOf(query) with { Since = since, Limit = limit };
+        var request = ParseSelection(query) with { Since = since, Limit = limit };
         return (fault ?? request.Fault()) is { } rejection
             ? exchange.RespondBadRequestAsync(rejection)
             : Reads.ReadAsync(
@@ -75,7 +75,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
             );
     }
 
-    private static JournalRequest SelectionOf(QueryParameters query) =>
+    private static JournalRequest ParseSelection(QueryParameters query) =>
         new()
         {
             Kinds = query.Get("kind").Split(',', JournalKinds.All.Count + 1, StringSplitOptions.RemoveEmptyEntries),

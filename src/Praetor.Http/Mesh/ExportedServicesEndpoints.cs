@@ -102,7 +102,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
             out var groups,
             out var error
         )
-            ? stored.WithPeersOf(name =>
+            ? stored.WithGroupsExpanded(name =>
                 groups.Entries?.FirstOrDefault(it => NameCase.Same(it.Name, name))?.As<SamenessGroup>()
             )
             : error;

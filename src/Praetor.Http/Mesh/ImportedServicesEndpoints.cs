@@ -23,11 +23,11 @@ internal sealed class ImportedServicesEndpoints(ApiAgent agent)
                 Filter = "Service.PeerName != \"\" and Service.Kind == \"\"",
             },
             MetaHeaders.Set,
-            static (it, reply) => it.RespondWithJsonListAsync(ListOf(reply)),
+            static (it, reply) => it.RespondWithJsonListAsync(ListNames(reply)),
             marksErrors: false
         );
 
-    private static List<ImportedServiceName> ListOf(ServiceDump dump) =>
+    private static List<ImportedServiceName> ListNames(ServiceDump dump) =>
         [
             .. (dump.ImportedNodes ?? [])
                 .Select(static it => it.Service)

@@ -129,7 +129,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             datacenter == agent.Datacenter && agent.Agent.Pools.HasConsulServer
                 ? []
                 : await ReadTrafficAsync(exchange, datacenter);
-        return GraphOf(intentions.Intentions ?? [], permissions).Of(proxies, datacenter, traffic);
+        return BuildGraph(intentions.Intentions ?? [], permissions).Build(proxies, datacenter, traffic);
     }
 
     /// <summary>Reads one kind at a time, because the rest of the catalog can be far larger than the mesh.</summary>
@@ -168,7 +168,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
         };
     }
 
-    private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer permissions) =>
+    private CallGraph BuildGraph(IReadOnlyList<Intention> intentions, Authorizer permissions) =>
         new(
             intentions,
             agent.Agent.Config.Acl.Settings.ProxiesAllowWithoutIntention,

@@ -109,7 +109,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask HealthAsync(ApiExchange exchange)
     {
-        var result = await agent.Server.CallAsync(OperatorMethods.ServerHealth, RequestOf(exchange), exchange.Aborted);
+        var result = await agent.Server.CallAsync(OperatorMethods.ServerHealth, BuildRequest(exchange), exchange.Aborted);
         await (
             result.TryGet(out var health, out var error)
                 ? RespondWithHealthAsync(exchange, health)
@@ -121,18 +121,18 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
     {
         var result = await agent.Server.CallAsync(
             OperatorMethods.AutopilotState,
-            RequestOf(exchange),
+            BuildRequest(exchange),
             exchange.Aborted
         );
         await (
             result.TryGet(out var state, out var error)
-                ? exchange.RespondWithJsonAsync(AutopilotReport.Of(state))
+                ? exchange.RespondWithJsonAsync(AutopilotReport.FromState(state))
                 : exchange.RespondWithErrorAsync(error)
         );
     }
 
     /// <summary>Only the leader knows the health: other options of a read have no effect.</summary>
-    private DCSpecificRequest RequestOf(ApiExchange exchange) =>
+    private DCSpecificRequest BuildRequest(ApiExchange exchange) =>
         new() { Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter), Token = exchange.Token };
 
     private static ValueTask RespondWithHealthAsync(ApiExchange exchange, ServerHealthReply health) =>

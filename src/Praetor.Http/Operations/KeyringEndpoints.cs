@@ -70,7 +70,7 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         var responses = reply.Responses ?? [];
-        List<string> faults = [.. responses.SelectMany(FaultsOf)];
+        List<string> faults = [.. responses.SelectMany(ListFaults)];
         if (faults.Count > 0)
         {
             await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, MultiError.Format(faults));
@@ -86,7 +86,7 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
     }
 
     /// <summary>Returns one pool's errors. The members' messages count only if the pool reports an error.</summary>
-    private static IEnumerable<string> FaultsOf(KeyringResponse response) =>
+    private static IEnumerable<string> ListFaults(KeyringResponse response) =>
         response.Error.Length == 0
             ? []
             :

@@ -36,7 +36,7 @@ internal sealed class RaftEndpoints(ApiAgent agent)
 
     private async ValueTask TransferLeaderAsync(ApiExchange exchange)
     {
-        var request = RequestOf(exchange) with { ID = exchange.Query.Get("id") };
+        var request = BuildRequest(exchange) with { ID = exchange.Query.Get("id") };
         var result = await agent.Server.CallAsync(OperatorMethods.TransferLeader, request, exchange.Aborted);
         await (
             result.Error is { } error
@@ -67,7 +67,7 @@ internal sealed class RaftEndpoints(ApiAgent agent)
             return;
         }
 
-        var request = RequestOf(exchange) with
+        var request = BuildRequest(exchange) with
         {
             ID = exchange.Query.Get("id"),
             Address = exchange.Query.Get("address"),
@@ -81,6 +81,6 @@ internal sealed class RaftEndpoints(ApiAgent agent)
         );
     }
 
-    private RaftPeerRequest RequestOf(ApiExchange exchange) =>
+    private RaftPeerRequest BuildRequest(ApiExchange exchange) =>
         new() { Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter), Token = exchange.Token };
 }

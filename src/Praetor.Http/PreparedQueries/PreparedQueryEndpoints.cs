@@ -204,7 +204,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                 {
                     Datacenter = datacenter,
                     Node = exchange.Query.Get("near"),
-                    IP = ClientSource.AddressOf(exchange),
+                    IP = ClientSource.ReadAddress(exchange),
                 },
                 Agent = new QuerySource { Datacenter = agent.Datacenter, Node = agent.NodeName },
             },

@@ -63,8 +63,8 @@ internal static class LargeBodies
         var denial = agent.Tokens.IsEnabled
             ? Authorize(await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted))
             : null;
-        return denial is not null && DatacenterOf(exchange, agent) != agent.Datacenter
-            ? Authorize(await RemotePermissions.OfCallerAsync(exchange, agent))
+        return denial is not null && ReadDatacenter(exchange, agent) != agent.Datacenter
+            ? Authorize(await RemotePermissions.ResolveCallerAsync(exchange, agent))
             : denial;
 
         RpcError? Authorize(RpcResult<Authorizer> resolved)
@@ -103,7 +103,7 @@ internal static class LargeBodies
         // another datacenter.
         var request = new AclAuthorizeRequest
         {
-            Datacenter = DatacenterOf(exchange, agent),
+            Datacenter = ReadDatacenter(exchange, agent),
             Token = exchange.Token,
             Requests =
             [
@@ -124,6 +124,6 @@ internal static class LargeBodies
     private static bool IsLarge(ApiExchange exchange, ApiAgent agent) =>
         agent.Tokens.IsEnabled && exchange.BodyLength is null or > SmallMax;
 
-    private static string DatacenterOf(ApiExchange exchange, ApiAgent agent) =>
+    private static string ReadDatacenter(ApiExchange exchange, ApiAgent agent) =>
         ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter);
 }

@@ -309,7 +309,7 @@ internal sealed partial class ApiApplication(
     {
         if (rejection is { } reason)
         {
-            return exchange.RespondWithErrorAsync(OverloadErrors.Of(reason));
+            return exchange.RespondWithErrorAsync(OverloadErrors.FromReason(reason));
         }
 
         var mayClose = kind.MayBeClosed || client.IsAnonymous;

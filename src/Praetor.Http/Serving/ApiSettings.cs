@@ -12,7 +12,7 @@ namespace Praetor.Http.Serving;
 public sealed record ApiSettings
 {
     /// <summary>Divides the processors and the memory among the clients.</summary>
-    public FairQueue Queue { get; init; } = FairQueue.OfProcess(TimeProvider.System);
+    public FairQueue Queue { get; init; } = FairQueue.CreateForProcess(TimeProvider.System);
 
     /// <summary>Whether JSON is always indented: in -dev mode.</summary>
     public bool IndentJson { get; init; }

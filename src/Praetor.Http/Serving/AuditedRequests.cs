@@ -31,11 +31,11 @@ public sealed class AuditedRequests(TokenResolver tokens, DenialLog denials, Aud
             Id = audit.NewId(),
             Caller = tokens.ResolveAsync(secret, CancellationToken.None).AsTask(),
             Operation = AuditText.Bounded(exchange.Method),
-            Endpoint = _redaction.PathOf(exchange, hasResponse: false),
-            RemoteAddress = RequestRedaction.SourceOf(exchange),
+            Endpoint = _redaction.RedactPath(exchange, hasResponse: false),
+            RemoteAddress = RequestRedaction.FormatSource(exchange),
             UserAgent = _redaction.Safe(exchange.RequestHeaders.UserAgent.ToString(), secret),
             Host = _redaction.Safe(exchange.RequestHeaders.Host.ToString(), secret),
-            Parameters = [.. _redaction.ParametersOf(exchange)],
+            Parameters = [.. _redaction.RedactParameters(exchange)],
         };
         audit.Add(exchange.Audited);
     }
@@ -45,14 +45,14 @@ public sealed class AuditedRequests(TokenResolver tokens, DenialLog denials, Aud
     {
         if (exchange is { Denial: { } denial, IsDenialExpected: false })
         {
-            denials.Add(denial, RequestRedaction.SourceOf(exchange), exchange.Route?.Pattern ?? "/debug/");
+            denials.Add(denial, RequestRedaction.FormatSource(exchange), exchange.Route?.Pattern ?? "/debug/");
         }
 
         if (exchange.Audited is { } started)
         {
             var hasResponse = exchange.HasStarted || !exchange.Aborted.IsCancellationRequested;
             var status = hasResponse ? exchange.Status.ToString(CultureInfo.InvariantCulture) : "Aborted";
-            audit?.Add(started with { Status = status, Endpoint = _redaction.PathOf(exchange, hasResponse) });
+            audit?.Add(started with { Status = status, Endpoint = _redaction.RedactPath(exchange, hasResponse) });
         }
     }
 }

@@ -44,7 +44,7 @@ public static class HttpApi
     ) =>
         new(
             addresses,
-            new RouteTable(RoutesOf(settings, agent)),
+            new RouteTable(BuildRoutes(settings, agent)),
             settings with
             {
                 NodeName = agent.NodeName,
@@ -55,7 +55,7 @@ public static class HttpApi
         );
 
     /// <summary>Every route of the API.</summary>
-    internal static IEnumerable<Route> RoutesOf(ApiSettings settings, ApiAgent agent)
+    internal static IEnumerable<Route> BuildRoutes(ApiSettings settings, ApiAgent agent)
     {
         var readers = new ReaderEndpoints(agent);
         IEnumerable<IEnumerable<Route>> groups =

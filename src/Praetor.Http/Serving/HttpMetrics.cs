@@ -41,7 +41,7 @@ internal sealed class HttpMetrics : IDisposable
         );
         foreach (var path in Counted)
         {
-            _counts[path] = CountsOf(path);
+            _counts[path] = GetCounts(path);
         }
     }
 
@@ -76,7 +76,7 @@ internal sealed class HttpMetrics : IDisposable
 
     public void Dispose() => _meter.Dispose();
 
-    private RequestCounts CountsOf(string path)
+    private RequestCounts GetCounts(string path)
     {
         var name = path switch
         {

@@ -41,13 +41,13 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
             new TlsHandshakeCallbackOptions
             {
                 HandshakeTimeout = https.HandshakeTimeout,
-                OnConnection = client => ValueTask.FromResult(Of(client.Connection).Begin(client.SslStream)),
+                OnConnection = client => ValueTask.FromResult(FromConnection(client.Connection).Begin(client.SslStream)),
             }
         );
         listen.Use(serve =>
             async connection =>
             {
-                Of(connection).End();
+                FromConnection(connection).End();
                 await serve(connection);
                 await NotifyCloseAsync(connection.Features.GetRequiredFeature<ISslStreamFeature>().SslStream);
             }
@@ -81,7 +81,7 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
 
     public override void Complete(Exception? exception = null) => output.Complete(exception);
 
-    private static HttpsHandshake Of(ConnectionContext connection) =>
+    private static HttpsHandshake FromConnection(ConnectionContext connection) =>
         connection.Features.GetRequiredFeature<HttpsHandshake>();
 
     private static async Task ServeAsync(

@@ -55,15 +55,15 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     {
         // After an early rejection, the exchange still has the parameters of the connection's previous request.
         _ = exchange.Query.TryParse(exchange.Target.Query);
-        var path = Redaction.PathOf(exchange, hasResponse: exchange.HasStarted);
+        var path = Redaction.RedactPath(exchange, hasResponse: exchange.HasStarted);
         var query = string.Join(
             '&',
-            Redaction.ParametersOf(exchange).Select(static it => it.Value.Length > 0 ? $"{it.Key}={it.Value}" : it.Key)
+            Redaction.RedactParameters(exchange).Select(static it => it.Value.Length > 0 ? $"{it.Key}={it.Value}" : it.Key)
         );
         return (
             AuditText.Bounded(exchange.Method),
             query.Length > 0 ? $"{path}?{query}" : path,
-            RequestRedaction.SourceOf(exchange)
+            RequestRedaction.FormatSource(exchange)
         );
     }
 

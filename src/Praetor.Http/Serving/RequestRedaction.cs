@@ -45,7 +45,7 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
     /// Hides the UUIDs in an ACL path unless the request has succeeded, because a user may have mistaken a secret for
     /// an accessor ID.
     /// </summary>
-    public string PathOf(ApiExchange exchange, bool hasResponse)
+    public string RedactPath(ApiExchange exchange, bool hasResponse)
     {
         var path = exchange.Target.Path;
         var mayHoldSecret =
@@ -57,7 +57,7 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
         return text[..routeLength] + Safe(text[routeLength..], exchange.Token);
     }
 
-    public IEnumerable<KeyValuePair<string, string>> ParametersOf(ApiExchange exchange) =>
+    public IEnumerable<KeyValuePair<string, string>> RedactParameters(ApiExchange exchange) =>
         Parameters
             .Where(exchange.Query.Has)
             .Select(name => KeyValuePair.Create(name, Safe(exchange.Query.Get(name), exchange.Token)));
@@ -69,7 +69,7 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
                 : Without(text, secret)
         );
 
-    public static string SourceOf(ApiExchange exchange) => exchange.ClientAddress?.ToString() ?? "unix";
+    public static string FormatSource(ApiExchange exchange) => exchange.ClientAddress?.ToString() ?? "unix";
 
     private static string Without(string text, string secret)
     {

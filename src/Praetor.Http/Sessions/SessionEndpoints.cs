@@ -47,7 +47,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         Session session;
         try
         {
-            session = SessionOf(body.Bytes);
+            session = ParseSession(body.Bytes);
         }
         catch (JsonFormatException bad)
         {
@@ -168,7 +168,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
 
     /// <summary>The session in a client's body, read into Consul's defaults.</summary>
     /// <exception cref="JsonFormatException">The body has no session.</exception>
-    private Session SessionOf(byte[] body)
+    private Session ParseSession(byte[] body)
     {
         var defaults = new Session
         {

@@ -75,7 +75,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        IReadOnlyList<TxnOp> operations = [.. sent.Select(OperationOf).OfType<TxnOp>()];
+        IReadOnlyList<TxnOp> operations = [.. sent.Select(ToOperation).OfType<TxnOp>()];
         if (operations.Select(ValidateTtl).FirstOrDefault(static it => it is not null) is { } fault)
         {
             await exchange.RespondBadRequestAsync(fault);
@@ -102,7 +102,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         await (
             !result.TryGet(out var response, out var error) ? exchange.RespondWithErrorAsync(error)
             : response is { Results: { } results, Errors: null } ? TxnJson.RespondAsync(exchange, results, meta: null)
-            : exchange.RespondWithJsonAsync(response, OutcomeOf(exchange, response.Errors))
+            : exchange.RespondWithJsonAsync(response, RecordOutcome(exchange, response.Errors))
         );
     }
 
@@ -123,7 +123,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         await (
             response is { Results: { } results, Errors: null }
                 ? TxnJson.RespondAsync(exchange, results, response)
-                : exchange.RespondWithJsonAsync(response, OutcomeOf(exchange, response.Errors))
+                : exchange.RespondWithJsonAsync(response, RecordOutcome(exchange, response.Errors))
         );
     }
 
@@ -149,7 +149,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         operation.KV is { } kv ? KvTtl.Validate(kv.Verb, kv.Entry, kv.Ttl) : null;
 
     /// <summary>Notes the first operation that was denied, and returns the status.</summary>
-    private static int OutcomeOf(ApiExchange exchange, IReadOnlyList<TxnError>? errors)
+    private static int RecordOutcome(ApiExchange exchange, IReadOnlyList<TxnError>? errors)
     {
         exchange.Denial = errors
             ?.Select(error => RpcError.FromRejection(error.What))
@@ -158,7 +158,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
     }
 
     /// <summary>Converts an operation to its RPC form. Returns null for an empty operation.</summary>
-    private static TxnOp? OperationOf(ApiTxnOp sent) =>
+    private static TxnOp? ToOperation(ApiTxnOp sent) =>
         sent switch
         {
             { KV: { } kv } => new TxnOp
@@ -188,17 +188,17 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
                 {
                     Verb = service.Verb,
                     Node = service.Node,
-                    Service = InstanceOf(service.Service),
+                    Service = ToInstance(service.Service),
                 },
             },
             { Check: { } check } => new TxnOp
             {
-                Check = new TxnCheckOp { Verb = check.Verb, Check = CheckOf(check.Check) },
+                Check = new TxnCheckOp { Verb = check.Verb, Check = ToCheck(check.Check) },
             },
             _ => null,
         };
 
-    private static NodeService InstanceOf(Model.Services.AgentService service) =>
+    private static NodeService ToInstance(Model.Services.AgentService service) =>
         NodeService.Empty with
         {
             Kind = service.Kind,
@@ -220,7 +220,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             ModifyIndex = service.ModifyIndex,
         };
 
-    private static HealthCheck CheckOf(Model.Services.AgentHealthCheck check) =>
+    private static HealthCheck ToCheck(Model.Services.AgentHealthCheck check) =>
         new()
         {
             Node = check.Node,
@@ -234,12 +234,12 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             ServiceTags = check.ServiceTags,
             Type = check.Type,
             ExposedPort = check.ExposedPort,
-            Definition = DefinitionOf(check.Definition),
+            Definition = ToDefinition(check.Definition),
             CreateIndex = check.CreateIndex,
             ModifyIndex = check.ModifyIndex,
         };
 
-    private static HealthCheckDefinition DefinitionOf(Model.Services.AgentHealthCheckDefinition definition) =>
+    private static HealthCheckDefinition ToDefinition(Model.Services.AgentHealthCheckDefinition definition) =>
         new()
         {
             Interval = definition.Interval,

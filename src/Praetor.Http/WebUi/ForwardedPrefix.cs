@@ -12,7 +12,7 @@ internal static partial class ForwardedPrefix
     /// Returns the prefix without a trailing slash. Returns an empty string if the content path starts with the prefix,
     /// because the proxy has then not removed it.
     /// </summary>
-    public static string Of(IHeaderDictionary request, string contentPath)
+    public static string Read(IHeaderDictionary request, string contentPath)
     {
         var prefix = request["X-Forwarded-Prefix"].ToString().TrimEnd('/');
         return PlainPath().IsMatch(prefix) && !contentPath.StartsWith(prefix + "/", StringComparison.Ordinal)

@@ -51,7 +51,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
             return exchange.RespondWithErrorAsync(denial);
         }
 
-        if (UrlOf(exchange, ui) is not { } url)
+        if (BuildUrl(exchange, ui) is not { } url)
         {
             return exchange.RespondBadRequestAsync("Invalid path.");
         }
@@ -83,7 +83,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
     /// Null for a path that a backend could resolve to something outside the base URL, by decoding it again or
     /// otherwise.
     /// </summary>
-    private static Uri? UrlOf(ApiExchange exchange, UiConfig ui)
+    private static Uri? BuildUrl(ApiExchange exchange, UiConfig ui)
     {
         var path = exchange.PathRest.Span;
         if (path.IndexOf(".."u8) >= 0 || path.ContainsAny("%\\?#"u8))

@@ -18,7 +18,7 @@ internal static class PageTemplate
     // The default encoder escapes angle brackets, so no value can end a script element.
     private static readonly FunctionSet Functions = new FunctionSet().Add(
         "jsonEncode",
-        static (object? value) => JsonOf(value)?.ToJsonString() ?? "null"
+        static (object? value) => ToJson(value)?.ToJsonString() ?? "null"
     );
 
     /// <summary>
@@ -29,7 +29,7 @@ internal static class PageTemplate
         try
         {
             return text.Contains("{{", StringComparison.Ordinal)
-                ? Template.Parse(text, Functions, Options).Execute(ValueOf(values), CancellationToken.None)
+                ? Template.Parse(text, Functions, Options).Execute(ToTemplateValue(values), CancellationToken.None)
                 : null;
         }
         catch (TemplateException)
@@ -39,14 +39,14 @@ internal static class PageTemplate
         }
     }
 
-    private static object? ValueOf(JsonNode? node) =>
+    private static object? ToTemplateValue(JsonNode? node) =>
         node switch
         {
             JsonObject members => new GoMap(
                 GoType.AnyMap,
-                members.Select(static it => ((object)it.Key, ValueOf(it.Value)))
+                members.Select(static it => ((object)it.Key, ToTemplateValue(it.Value)))
             ),
-            JsonArray items => new GoList(GoType.AnyList, [.. items.Select(ValueOf)]),
+            JsonArray items => new GoList(GoType.AnyList, [.. items.Select(ToTemplateValue)]),
             _ => node?.GetValueKind() switch
             {
                 JsonValueKind.String => node.GetValue<string>(),
@@ -56,13 +56,13 @@ internal static class PageTemplate
             },
         };
 
-    private static JsonNode? JsonOf(object? value) =>
+    private static JsonNode? ToJson(object? value) =>
         value switch
         {
             GoMap map => new JsonObject(
-                map.Entries.Select(static it => KeyValuePair.Create($"{it.Key}", JsonOf(it.Value)))
+                map.Entries.Select(static it => KeyValuePair.Create($"{it.Key}", ToJson(it.Value)))
             ),
-            GoList list => new JsonArray([.. list.Items.Select(JsonOf)]),
+            GoList list => new JsonArray([.. list.Items.Select(ToJson)]),
             string text => text,
             double number => number,
             bool truth => truth,

@@ -8,7 +8,7 @@ namespace Praetor.Http.WebUi;
 internal static class ServiceSummaries
 {
     /// <summary>The list of all services. A service of which only a proxy is registered is in it too.</summary>
-    public static List<ServiceSummary> Of(ServiceDump dump)
+    public static List<ServiceSummary> Build(ServiceDump dump)
     {
         var all = new Dictionary<(string, string), ServiceSummary>();
         foreach (var instance in (dump.Nodes ?? []).Concat(dump.ImportedNodes ?? []))
@@ -41,7 +41,7 @@ internal static class ServiceSummaries
     /// <summary>The services behind a gateway.</summary>
     /// <param name="dump">Their instances.</param>
     /// <param name="ingressZones">The DNS zones in which an ingress gateway has a name for each service.</param>
-    public static List<ServiceSummary> Of(GatewayServiceDump dump, string[] ingressZones)
+    public static List<ServiceSummary> Build(GatewayServiceDump dump, string[] ingressZones)
     {
         var all = new Dictionary<(string, string), ServiceSummary>();
         foreach (var instance in dump.Dump ?? [])

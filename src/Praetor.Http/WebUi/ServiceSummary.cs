@@ -88,9 +88,9 @@ internal sealed class ServiceSummary
         WriteSet(json, "Nodes", _nodes);
         WriteSet(json, "ExternalSources", _sources);
         json.WriteNumber("InstanceCount", _instances.Count);
-        json.WriteNumber("ChecksPassing", CountOf(HealthStatus.Passing));
-        json.WriteNumber("ChecksWarning", CountOf(HealthStatus.Warning));
-        json.WriteNumber("ChecksCritical", CountOf(HealthStatus.Critical));
+        json.WriteNumber("ChecksPassing", CountByStatus(HealthStatus.Passing));
+        json.WriteNumber("ChecksWarning", CountByStatus(HealthStatus.Warning));
+        json.WriteNumber("ChecksCritical", CountByStatus(HealthStatus.Critical));
         WriteGateway(json);
         json.WriteBoolean("TransparentProxy", _hasProxy && _areProxiesTransparent);
         json.WriteBoolean("ConnectNative", _isNative);
@@ -108,7 +108,7 @@ internal sealed class ServiceSummary
         }
     }
 
-    private int CountOf(string status) => _statuses.Values.Count(it => it == status);
+    private int CountByStatus(string status) => _statuses.Values.Count(it => it == status);
 
     private void WriteGateway(Utf8JsonWriter json)
     {

@@ -35,8 +35,8 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
         var request = new CatalogSummaryRequest
         {
             Datacenter = options.Datacenter,
-            Services = CountOf(exchange.Query.Get("services")),
-            Nodes = CountOf(exchange.Query.Get("nodes")),
+            Services = ParseCount(exchange.Query.Get("services")),
+            Nodes = ParseCount(exchange.Query.Get("nodes")),
             Search = exchange.Query.Get("search"),
         };
         if (ReadableCatalog.Validate(request) is { } fault)
@@ -58,7 +58,7 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
     }
 
     /// <summary>Returns -1 if the text is not a valid count.</summary>
-    private static int CountOf(string text) =>
+    private static int ParseCount(string text) =>
         text.Length == 0 ? 0
         : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count
         : -1;
@@ -70,7 +70,7 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
             CatalogMethods.NodeDump,
             static datacenter => new DCSpecificRequest { Datacenter = datacenter },
             MetaHeaders.Set,
-            (it, reply) => it.RespondWithJsonAsync(ReadableCatalog.Of(reply.Dump ?? []).Summarize(request))
+            (it, reply) => it.RespondWithJsonAsync(ReadableCatalog.FromNodeDumps(reply.Dump ?? []).Summarize(request))
         );
 
     private ValueTask KeysAsync(ApiExchange exchange) =>

@@ -69,7 +69,7 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
                 datacenter => new IntentionQueryRequest
                 {
                     Datacenter = datacenter,
-                    Match = IntentionQueryMatch.OfDestination(exchange.PathRestText()),
+                    Match = IntentionQueryMatch.ForDestination(exchange.PathRestText()),
                 },
                 MetaHeaders.Set,
                 static (it, reply) => it.RespondWithJsonListAsync(reply.Intentions ?? [])
@@ -95,7 +95,7 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
         {
             // The summaries of proxies have no source.
             var registered = ServiceSummaries
-                .Of(new ServiceDump { Nodes = instances })
+                .Build(new ServiceDump { Nodes = instances })
                 .Where(it => sources?.ContainsKey(it.Name) == true);
             var routed =
                 from source in sources ?? Enumerable.Empty<KeyValuePair<string, string>>()

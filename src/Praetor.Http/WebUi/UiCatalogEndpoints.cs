@@ -123,7 +123,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
             datacenter => new ServiceDumpRequest { Datacenter = datacenter, PeerName = exchange.Query.Get("peer") },
             static (it, reply) =>
                 it.RespondWithJsonListAsync(
-                    ServiceSummaries.Of(reply),
+                    ServiceSummaries.Build(reply),
                     static (json, service) => service.Write(json, withConnections: true)
                 )
         );
@@ -159,7 +159,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
                 },
                 (it, reply) =>
                     it.RespondWithJsonListAsync(
-                        ServiceSummaries.Of(reply, IngressZones(it)),
+                        ServiceSummaries.Build(reply, IngressZones(it)),
                         static (json, service) => service.Write(json, withConnections: false)
                     )
             );

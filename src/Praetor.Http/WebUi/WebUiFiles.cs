@@ -77,7 +77,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
             return;
         }
 
-        var prefix = ForwardedPrefix.Of(exchange.RequestHeaders, path);
+        var prefix = ForwardedPrefix.Read(exchange.RequestHeaders, path);
         var (page, policy) = WebUiPage.Render(template, (prefix, path), sources);
 
         // The page contains its policy too. Clients other than browsers get the headers that Consul sends.

@@ -35,7 +35,7 @@ internal static class WebUiPage
         var page = text.Replace("__CONTENT_PATH__", address.Prefix + address.Path, StringComparison.Ordinal)
             .Replace(
                 "<head>",
-                $"<head><meta http-equiv=\"Content-Security-Policy\" content=\"{PolicyOf(nonce)}\">",
+                $"<head><meta http-equiv=\"Content-Security-Policy\" content=\"{BuildContentSecurityPolicy(nonce)}\">",
                 StringComparison.Ordinal
             )
             .Replace("__NONCE__", nonce, StringComparison.Ordinal)
@@ -46,10 +46,10 @@ internal static class WebUiPage
             );
 
         // Browsers take frame-ancestors from a header only.
-        return (Encoding.UTF8.GetBytes(page), PolicyOf(nonce) + "; frame-ancestors 'none'");
+        return (Encoding.UTF8.GetBytes(page), BuildContentSecurityPolicy(nonce) + "; frame-ancestors 'none'");
     }
 
-    private static string PolicyOf(string nonce) =>
+    private static string BuildContentSecurityPolicy(string nonce) =>
         $"default-src 'none'; script-src 'self'; style-src 'self' 'nonce-{nonce}'; img-src 'self' data:; "
         + "connect-src 'self'; base-uri 'self'";
 

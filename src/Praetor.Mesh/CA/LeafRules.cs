@@ -22,7 +22,7 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
     /// <summary>
     /// Returns the single SPIFFE ID in a signing request, or an error if no leaf certificate may be issued for it.
     /// </summary>
-    public static RpcResult<SpiffeId> IdentityOf(SigningRequest request)
+    public static RpcResult<SpiffeId> ReadIdentity(SigningRequest request)
     {
         if (request.Names.Uris is not [var uri])
         {
@@ -58,7 +58,7 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
     /// Validates and returns the subject names of the leaf certificate. The URI is built from the checked identity, and
     /// is not copied from the request.
     /// </summary>
-    public RpcResult<SubjectNames> NamesOf(SpiffeId id, SubjectNames requested)
+    public RpcResult<SubjectNames> ValidateNames(SpiffeId id, SubjectNames requested)
     {
         var datacenter = id switch
         {

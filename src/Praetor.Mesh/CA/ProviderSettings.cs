@@ -57,7 +57,7 @@ public static class ProviderSettings
         }
 
         var settings = WeakDecoder.Read<CAProviderConfig>(
-            UntypedValue.ToObject([.. Defaults, .. KeysOf(configuration)]),
+            UntypedValue.ToObject([.. Defaults, .. NormalizeKeys(configuration)]),
             out var errors
         );
         return Checked(
@@ -80,7 +80,7 @@ public static class ProviderSettings
     /// </summary>
     public static string? ValidateChange(CAConfiguration stored, CAConfiguration wanted)
     {
-        var keys = UntypedValue.ToObject(KeysOf(wanted));
+        var keys = UntypedValue.ToObject(NormalizeKeys(wanted));
         WeakDecoder.Read<CAProviderConfig>(keys, out var common);
         WeakDecoder.Read<VaultConfig>(keys, out var vault);
         if ((common.SpellingConflict ?? vault.SpellingConflict) is { } conflict)
@@ -111,25 +111,25 @@ public static class ProviderSettings
     /// Returns the ID of the record that holds the provider's key. A new ID causes a rotation. It must be computed as
     /// Consul does, or a Consul leader would create another root certificate.
     /// </summary>
-    public static string StateIdOf(CAProviderConfig settings, bool isPrimary) =>
-        HashOf(
+    public static string ComputeStateId(CAProviderConfig settings, bool isPrimary) =>
+        ComputeHash(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{settings.PrivateKey},{settings.RootCert},{settings.PrivateKeyType},{settings.PrivateKeyBits},{TextOf(isPrimary)}"
+                $"{settings.PrivateKey},{settings.RootCert},{settings.PrivateKeyType},{settings.PrivateKeyBits},{FormatBoolean(isPrimary)}"
             )
         );
 
     /// <summary>
     /// The IDs under which the provider's record may be stored: the current ID, then the IDs of older Consul releases.
     /// </summary>
-    public static IReadOnlyList<string> StateIdsOf(CAProviderConfig settings, bool isPrimary) =>
+    public static IReadOnlyList<string> ListStateIds(CAProviderConfig settings, bool isPrimary) =>
         [
-            StateIdOf(settings, isPrimary),
-            HashOf($"{settings.PrivateKey},{settings.RootCert},{TextOf(isPrimary)}"),
+            ComputeStateId(settings, isPrimary),
+            ComputeHash($"{settings.PrivateKey},{settings.RootCert},{FormatBoolean(isPrimary)}"),
             $"{settings.PrivateKey},{settings.RootCert}",
         ];
 
-    internal static IEnumerable<KeyValuePair<string, object?>> KeysOf(CAConfiguration configuration) =>
+    internal static IEnumerable<KeyValuePair<string, object?>> NormalizeKeys(CAConfiguration configuration) =>
         (configuration.Config ?? new SortedList<string, object?>())
             .Where(static pair => !pair.Key.Contains('_', StringComparison.Ordinal))
             .Select(static pair =>
@@ -204,7 +204,7 @@ public static class ProviderSettings
             _ => "private key type must be either 'ec' or 'rsa'",
         };
 
-    private static string HashOf(string text) => ColonHex.Format(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    private static string ComputeHash(string text) => ColonHex.Format(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private static string TextOf(bool truth) => truth ? "true" : "false";
+    private static string FormatBoolean(bool truth) => truth ? "true" : "false";
 }

@@ -12,7 +12,7 @@ namespace Praetor.Mesh.CA;
 public static class RootList
 {
     /// <summary>Creates the record of a root certificate that signs leaf certificates directly.</summary>
-    public static CARoot RecordOf(string pem, CertificateDetails details, CAConfiguration configuration) =>
+    public static CARoot CreateRecord(string pem, CertificateDetails details, CAConfiguration configuration) =>
         new()
         {
             ID = details.Fingerprint,

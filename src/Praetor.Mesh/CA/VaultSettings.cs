@@ -23,7 +23,7 @@ public static class VaultSettings
     public static RpcResult<VaultConfig> Parse(CAConfiguration configuration)
     {
         var given = WeakDecoder.Read<VaultConfig>(
-            UntypedValue.ToObject(ProviderSettings.KeysOf(configuration)),
+            UntypedValue.ToObject(ProviderSettings.NormalizeKeys(configuration)),
             out var errors
         );
         var settings = given with

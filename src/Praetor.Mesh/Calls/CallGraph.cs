@@ -23,7 +23,7 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
         .Where(static it => it.SourcePeer.Length == 0)
         .ToLookup(static it => (it.SourceName, it.DestinationName));
 
-    public MeshTopology Of(ServiceDump proxies, string datacenter, IReadOnlyList<EdgeTraffic> traffic)
+    public MeshTopology Build(ServiceDump proxies, string datacenter, IReadOnlyList<EdgeTraffic> traffic)
     {
         var declared = DeclaredIn(proxies, datacenter).ToHashSet();
 
@@ -53,7 +53,7 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
             .ToList();
         return new MeshTopology
         {
-            Services = [.. ServicesOf(proxies, edges)],
+            Services = [.. ListServices(proxies, edges)],
             Edges = edges,
             Truncated = edges.Count < pairs.Count,
         };
@@ -63,10 +63,10 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
     internal static bool IsConditional(Intention? deciding) =>
         deciding is { Permissions.Count: > 0 } or { Action: "allow", Jwt: not null };
 
-    private static IEnumerable<MeshService> ServicesOf(ServiceDump proxies, List<MeshEdge> edges)
+    private static IEnumerable<MeshService> ListServices(ServiceDump proxies, List<MeshEdge> edges)
     {
         var instances = (proxies.Nodes ?? []).ToLookup(
-            static it => NameOf(it.Service ?? NodeService.Empty),
+            static it => GetServiceName(it.Service ?? NodeService.Empty),
             StringComparer.Ordinal
         );
         var links = (proxies.Gateways ?? []).Where(static it => it.Service.Name != Any).ToList();
@@ -101,7 +101,7 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
     }
 
     /// <summary>A sidecar appears under the name of its service, and a gateway under its own name.</summary>
-    private static string NameOf(NodeService proxy) =>
+    private static string GetServiceName(NodeService proxy) =>
         proxy.Proxy.DestinationServiceName is { Length: > 0 } service ? service : proxy.Service;
 
     /// <summary>
@@ -154,12 +154,12 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
         {
             Source = ends.Source,
             Destination = ends.Destination,
-            Action = isUnknown ? "unknown" : ActionOf(deciding),
+            Action = isUnknown ? "unknown" : DecideAction(deciding),
             Intention = isUnknown || deciding is null ? null : [deciding.SourceName, deciding.DestinationName],
         };
     }
 
-    private string ActionOf(Intention? deciding)
+    private string DecideAction(Intention? deciding)
     {
         if (IsConditional(deciding))
         {

@@ -20,16 +20,16 @@ public static class CallSteps
 
     public static CallStep Unexamined(string service, string cause) => StepKinds.Unexamined.About(service, cause);
 
-    public static Upstream? UpstreamOf(CheckServiceNode caller, string destination) =>
+    public static Upstream? FindUpstream(CheckServiceNode caller, string destination) =>
         caller.Service?.Proxy.Upstreams?.FirstOrDefault(it =>
             it is { CentrallyConfigured: false, DestinationType: "" or "service" } && it.DestinationName == destination
         );
 
-    public static CallStep OfCallers(string source, IReadOnlyList<CheckServiceNode> callers, string destination)
+    public static CallStep CheckCallers(string source, IReadOnlyList<CheckServiceNode> callers, string destination)
     {
         var lacking = callers.FirstOrDefault(it =>
             it.Service is { Kind: ServiceKinds.ConnectProxy, Proxy.Mode: not CentralConfig.Transparent }
-            && UpstreamOf(it, destination) is null
+            && FindUpstream(it, destination) is null
         );
         if (callers.Count == 0)
         {
@@ -56,7 +56,7 @@ public static class CallSteps
     /// Returns the target and then the failover targets of each resolver that gets requests. A split of 0% gets no
     /// requests.
     /// </summary>
-    public static List<List<ChainTarget>> TargetsOf(DiscoveryChain chain)
+    public static List<List<ChainTarget>> ListTargets(DiscoveryChain chain)
     {
         var nodes = chain.Nodes?.Values ?? [];
         var used = nodes
@@ -76,10 +76,10 @@ public static class CallSteps
         ];
     }
 
-    public static CallStep OfRoute(string destination, IEnumerable<ChainTarget> targets) =>
+    public static CallStep DescribeRoute(string destination, IEnumerable<ChainTarget> targets) =>
         StepKinds.RouteFound.About(destination, string.Join(", ", targets.Select(GetName)));
 
-    public static CallStep OfIntention(Intention? deciding, string service, bool allowsByDefault)
+    public static CallStep CheckIntention(Intention? deciding, string service, bool allowsByDefault)
     {
         if (deciding is null)
         {
@@ -88,11 +88,11 @@ public static class CallSteps
             );
         }
 
-        var kind = KindOf(deciding, allowsByDefault);
+        var kind = ClassifyKind(deciding, allowsByDefault);
         return kind.About(service, Join($"{deciding.SourceName} => {deciding.DestinationName}", deciding.Description));
     }
 
-    private static CallStep KindOf(Intention deciding, bool allowsByDefault)
+    private static CallStep ClassifyKind(Intention deciding, bool allowsByDefault)
     {
         if (CallGraph.IsConditional(deciding))
         {
@@ -104,7 +104,7 @@ public static class CallSteps
             : StepKinds.IntentionDenies;
     }
 
-    public static CallStep OfInstances(ChainTarget target, IReadOnlyList<CheckServiceNode> instances)
+    public static CallStep CheckInstances(ChainTarget target, IReadOnlyList<CheckServiceNode> instances)
     {
         if (instances.Count == 0)
         {
@@ -129,7 +129,7 @@ public static class CallSteps
     /// Evaluates the certificates and the configuration of a service's proxies. Reports about instances that are not in
     /// the catalog are ignored.
     /// </summary>
-    public static IEnumerable<CallStep> OfProxies(
+    public static IEnumerable<CallStep> CheckProxies(
         string service,
         IEnumerable<CheckServiceNode> instances,
         IEnumerable<ProxyStatus> reported,
@@ -152,7 +152,7 @@ public static class CallSteps
                 : StepKinds.CertificateExpired.About(service, expired);
         }
 
-        var ofGateways = GatewaySteps.Of(proxies.Select(static it => it.Status), now).ToList();
+        var ofGateways = GatewaySteps.Check(proxies.Select(static it => it.Status), now).ToList();
         foreach (var (_, step) in ofGateways)
         {
             yield return step;
@@ -171,11 +171,11 @@ public static class CallSteps
     }
 
     /// <summary>A correct configuration does not prove that calls work, so the lack of calls is a step too.</summary>
-    public static IEnumerable<CallStep> OfTraffic(string destination, IEnumerable<EdgeTraffic> edges) =>
-        edges.Select(OfTraffic).OfType<CallStep>().DefaultIfEmpty(StepKinds.CallsUnknown.About(destination));
+    public static IEnumerable<CallStep> CheckTraffic(string destination, IEnumerable<EdgeTraffic> edges) =>
+        edges.Select(CheckTraffic).OfType<CallStep>().DefaultIfEmpty(StepKinds.CallsUnknown.About(destination));
 
     /// <summary>What built-in proxies have observed; null if there were no recent calls.</summary>
-    public static CallStep? OfTraffic(EdgeTraffic edge)
+    public static CallStep? CheckTraffic(EdgeTraffic edge)
     {
         var error = edge.LastError.Length > 0 ? $"Last error of a proxy: {edge.LastError}" : "";
         if (edge.Rate == 0)

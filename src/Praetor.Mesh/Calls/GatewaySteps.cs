@@ -19,7 +19,7 @@ internal static class GatewaySteps
     /// <summary>Returns one step for each kind of problem, with the first proxy that has the problem.</summary>
     /// <param name="proxies">All proxies of one service. Sidecars are ignored.</param>
     /// <param name="now">The current time.</param>
-    public static IEnumerable<(ProxyStatus Proxy, CallStep Step)> Of(
+    public static IEnumerable<(ProxyStatus Proxy, CallStep Step)> Check(
         IEnumerable<ProxyStatus> proxies,
         DateTimeOffset now
     )
@@ -30,12 +30,12 @@ internal static class GatewaySteps
         );
         var problems =
             from proxy in gateways
-            from step in ProblemsOf(proxy, anyServes ? HealthStatus.Warning : HealthStatus.Critical, now)
+            from step in FindProblems(proxy, anyServes ? HealthStatus.Warning : HealthStatus.Critical, now)
             select (Proxy: proxy, Step: step);
         return problems.DistinctBy(static it => it.Step.Kind, StringComparer.Ordinal);
     }
 
-    private static IEnumerable<CallStep> ProblemsOf(ProxyStatus proxy, string severity, DateTimeOffset now)
+    private static IEnumerable<CallStep> FindProblems(ProxyStatus proxy, string severity, DateTimeOffset now)
     {
         var instance = string.Join(": ", [$"{proxy.Node}/{proxy.ID}", .. proxy.Notes ?? []]);
         if (CallSteps.HasLostStream(proxy, now))
@@ -56,14 +56,14 @@ internal static class GatewaySteps
 
         if (
             proxy.Certificate is { } certificate
-            && OfCertificate(proxy.Service, certificate, CallSteps.TimeAt(proxy, now)) is { } step
+            && CheckCertificate(proxy.Service, certificate, CallSteps.TimeAt(proxy, now)) is { } step
         )
         {
             yield return step;
         }
     }
 
-    private static CallStep? OfCertificate(string gateway, GatewayCertificate certificate, DateTimeOffset now)
+    private static CallStep? CheckCertificate(string gateway, GatewayCertificate certificate, DateTimeOffset now)
     {
         var expiry = certificate.NotAfter.ToDateTimeOffset();
         var left = expiry - now;

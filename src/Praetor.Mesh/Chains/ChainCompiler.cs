@@ -72,8 +72,8 @@ public sealed class ChainCompiler
 
     private DiscoveryChain? Compile()
     {
-        var router = Entries.RouterOf(Own.Service);
-        var hasRouting = router is not null || Entries.SplitterOf(Own.Service) is not null;
+        var router = Entries.FindRouter(Own.Service);
+        var hasRouting = router is not null || Entries.FindSplitter(Own.Service) is not null;
         var isRoutingIgnored = hasRouting && OverrideProtocol.Length > 0 && !Protocols.IsHttp(OverrideProtocol);
         var start = hasRouting && !isRoutingIgnored ? AddRouting(router) : _resolvers.Add(Own);
         return _compilation.HasFailed ? null : Describe(start, isRoutingIgnored);
@@ -84,7 +84,7 @@ public sealed class ChainCompiler
     /// </summary>
     private string AddRouting(ServiceRouter? router)
     {
-        var node = router is null ? null : NodeOf(router);
+        var node = router is null ? null : BuildRouterNode(router);
         var start = node is null ? _splitters.Add(Own) : $"router:{node.Name}";
         List<string> next = [.. node?.Routes?.Select(static route => route.NextNode) ?? [start]];
         _splitters.CheckCycles(next, node is null ? [] : [start]);
@@ -97,7 +97,7 @@ public sealed class ChainCompiler
 
         foreach (var key in next.Where(_splitters.Has).TakeWhile(_ => !_compilation.HasFailed))
         {
-            _compilation.Nodes[key] = _compilation.IsBounded ? _splitters.Flatten(key) : _splitters.NodeOf(key);
+            _compilation.Nodes[key] = _compilation.IsBounded ? _splitters.Flatten(key) : _splitters.GetNode(key);
         }
 
         if (node is not null)
@@ -109,7 +109,7 @@ public sealed class ChainCompiler
     }
 
     /// <summary>Builds a router's node, and appends a default route to the service itself.</summary>
-    private ChainNode NodeOf(ServiceRouter router)
+    private ChainNode BuildRouterNode(ServiceRouter router)
     {
         _compilation.Meet(Own.Service);
 
@@ -170,7 +170,7 @@ public sealed class ChainCompiler
             Namespace = Own.Namespace,
             Partition = Own.Partition,
             Datacenter = Own.Datacenter,
-            CustomizationHash = CustomizationHash.Of(applied),
+            CustomizationHash = CustomizationHash.Compute(applied),
             Default =
                 _compilation.Nodes[start].Resolver is { Default: true } resolver
                 && _targets.All[resolver.Target].Service == Own.Service,

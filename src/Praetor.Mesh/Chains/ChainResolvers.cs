@@ -22,11 +22,11 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     public string Add(TargetName requested)
     {
         var (name, resolver, group) = Resolve(requested, group: "");
-        var key = KeyOf(name);
+        var key = FormatKey(name);
         if (!compilation.Nodes.ContainsKey(key))
         {
             var target = targets.Add(name, resolver);
-            var failover = FailoverOf(name, ConfiguredFor(name, resolver, group));
+            var failover = BuildFailover(name, ConfiguredFor(name, resolver, group));
             compilation.Nodes[key] = compilation.Counted(
                 new ChainNode
                 {
@@ -48,7 +48,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         return key;
     }
 
-    private string KeyOf(TargetName name) => $"resolver:{compilation.IdOf(name)}";
+    private string FormatKey(TargetName name) => $"resolver:{compilation.AssignId(name)}";
 
     /// <summary>
     /// Applies resolvers until the target no longer changes. Returns the final target and its resolver.
@@ -64,7 +64,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         var seen = new HashSet<TargetName>();
         while (true)
         {
-            var resolver = compilation.Entries.ResolverOf(name.Service) ?? ServiceResolver.Empty;
+            var resolver = compilation.Entries.FindResolver(name.Service) ?? ServiceResolver.Empty;
             if (name.Peer.Length == 0)
             {
                 compilation.Meet(name.Service);
@@ -75,7 +75,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
 
             // The ID of a target at a peer has no subset. As in Consul, an existing node is used again whether or not
             // the subset exists.
-            if (name.Peer.Length > 0 && compilation.Nodes.ContainsKey(KeyOf(name)))
+            if (name.Peer.Length > 0 && compilation.Nodes.ContainsKey(FormatKey(name)))
             {
                 return (name, resolver, group);
             }
@@ -90,7 +90,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             if (redirect is { SamenessGroup: [_, ..] named })
             {
                 group = named;
-                redirect = redirect with { Peer = ClustersOf(named, name.Service).FirstOrDefault("") };
+                redirect = redirect with { Peer = ListClusters(named, name.Service).FirstOrDefault("") };
             }
 
             if (compilation.HasFailed || Next(name, redirect, resolver.DefaultSubset) is not { } next)
@@ -157,13 +157,13 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     /// <summary>Services outside the mesh are not exported, so no peer has them.</summary>
     private string? DefaultGroupFor(TargetName name) =>
         name.Peer.Length == 0
-        && compilation.Entries.ResolverOf(name.Service) is null
+        && compilation.Entries.FindResolver(name.Service) is null
         && compilation.Entries.FindDefaults(name.Service) is null or { ExternalSni: "", Destination: null }
             ? compilation.Entries.DefaultGroup?.Name
             : null;
 
     /// <summary>A failover target follows redirects and default subsets, but not its own failover.</summary>
-    private ChainFailover? FailoverOf(TargetName name, ResolverFailover? failover)
+    private ChainFailover? BuildFailover(TargetName name, ResolverFailover? failover)
     {
         if (failover is null)
         {
@@ -171,7 +171,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         }
 
         var (own, ids) = (name.Id, new List<string>());
-        foreach (var change in ChangesOf(failover, name.Service).TakeWhile(_ => !compilation.HasFailed))
+        foreach (var change in ListChanges(failover, name.Service).TakeWhile(_ => !compilation.HasFailed))
         {
             compilation.Count(StepBytes);
             var other = name.With(change, compilation.Own.Datacenter);
@@ -203,21 +203,21 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             };
     }
 
-    private IEnumerable<FailoverTarget> ChangesOf(ResolverFailover failover, string service)
+    private IEnumerable<FailoverTarget> ListChanges(ResolverFailover failover, string service)
     {
         var change = new FailoverTarget { Service = failover.Service, ServiceSubset = failover.ServiceSubset };
         return failover switch
         {
             { Datacenters: { Count: > 0 } datacenters } => datacenters.Select(it => change with { Datacenter = it }),
             { Targets: { Count: > 0 } listed } => listed,
-            { SamenessGroup: [_, ..] group } => ClustersOf(group, service).Select(it => change with { Peer = it }),
+            { SamenessGroup: [_, ..] group } => ListClusters(group, service).Select(it => change with { Peer = it }),
             _ => [change],
         };
     }
 
-    private IEnumerable<string> ClustersOf(string group, string service)
+    private IEnumerable<string> ListClusters(string group, string service)
     {
-        var found = compilation.Entries.GroupOf(group);
+        var found = compilation.Entries.FindGroup(group);
         if (found is null)
         {
             compilation.Fail(MissingGroupText(service));

@@ -44,7 +44,7 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     }
 
     /// <summary>Returns the node of a splitter, whose splits can still lead to other splitters.</summary>
-    public ChainNode NodeOf(string key) => _nested[key];
+    public ChainNode GetNode(string key) => _nested[key];
 
     /// <summary>
     /// Returns the key of the target's node. A new splitter is pushed onto the stack, so that its splits are followed
@@ -52,7 +52,7 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     /// </summary>
     private string Enter(TargetName target, Stack<OpenSplitter> open)
     {
-        if (target.Subset.Length > 0 || compilation.Entries.SplitterOf(target.Service) is not { } splitter)
+        if (target.Subset.Length > 0 || compilation.Entries.FindSplitter(target.Service) is not { } splitter)
         {
             return resolvers.Add(target);
         }
@@ -62,8 +62,8 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
             compilation.FailForLimit($"nests more than {SizeLimits.DiscoveryChains.SplitterDepth} splitters");
         }
 
-        var name = NodeNameOf(target);
-        var key = KeyOf(target);
+        var name = FormatNodeName(target);
+        var key = FormatKey(target);
 
         // The node is recorded before its splits are followed, so that the traversal of a cycle stops here.
         if (!compilation.HasFailed && _nested.TryAdd(key, new ChainNode { Type = "splitter", Name = name }))
@@ -74,10 +74,10 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         return key;
     }
 
-    private static string NodeNameOf(TargetName target) =>
+    private static string FormatNodeName(TargetName target) =>
         $"{target.Service}.{TargetName.Default}.{TargetName.Default}";
 
-    private static string KeyOf(TargetName target) => $"splitter:{NodeNameOf(target)}";
+    private static string FormatKey(TargetName target) => $"splitter:{FormatNodeName(target)}";
 
     private ChainSplit Follow(ServiceSplit split, OpenSplitter splitter, Stack<OpenSplitter> open)
     {
@@ -89,7 +89,7 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
 
         // The chain of "web" also finds the splitter "Web". As in Consul, a split to "Web" does not enter it again.
         var isOwn =
-            target.Service == splitter.Service || (target.Service == splitter.Entry.Name && !Has(KeyOf(target)));
+            target.Service == splitter.Service || (target.Service == splitter.Entry.Name && !Has(FormatKey(target)));
         var next = isOwn ? resolvers.Add(target) : Enter(target, open);
         return compilation.Counted(
             new ChainSplit

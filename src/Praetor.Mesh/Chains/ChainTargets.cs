@@ -24,7 +24,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
     /// <summary>Adds a target with the given <c>service-defaults</c> instead of the stored ones.</summary>
     public ChainTarget Add(TargetName name, ServiceResolver resolver, ServiceDefaults service)
     {
-        var id = compilation.IdOf(name);
+        var id = compilation.AssignId(name);
         if (!All.TryGetValue(id, out var target))
         {
             All[id] = target = compilation.Counted(Describe(name, resolver, service));
@@ -38,8 +38,8 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
         var sni = name.SniIn(trustDomain);
         var target = new ChainTarget
         {
-            ConnectTimeout = ConnectTimeoutOf(resolver),
-            ID = compilation.IdOf(name),
+            ConnectTimeout = ChooseConnectTimeout(resolver),
+            ID = compilation.AssignId(name),
             Service = name.Service,
             ServiceSubset = name.Subset,
             Namespace = name.Namespace,
@@ -60,7 +60,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
         var proxies = compilation.Entries.Proxies;
         return target with
         {
-            MeshGateway = GatewayOf(service.MeshGateway.Mode.Length > 0 ? service.MeshGateway : proxies.MeshGateway),
+            MeshGateway = ChooseGateway(service.MeshGateway.Mode.Length > 0 ? service.MeshGateway : proxies.MeshGateway),
             TransparentProxy = new()
             {
                 DialedDirectly = service.TransparentProxy.DialedDirectly || proxies.TransparentProxy.DialedDirectly,
@@ -68,7 +68,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
         };
     }
 
-    private GoDuration ConnectTimeoutOf(ServiceResolver resolver)
+    private GoDuration ChooseConnectTimeout(ServiceResolver resolver)
     {
         var configured = resolver.ConnectTimeout > GoDuration.Zero ? resolver.ConnectTimeout : ConnectTimeoutDefault;
         var wanted = compilation.Request.OverrideConnectTimeout;
@@ -98,7 +98,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
         }
     }
 
-    private MeshGatewayConfig GatewayOf(MeshGatewayConfig configured)
+    private MeshGatewayConfig ChooseGateway(MeshGatewayConfig configured)
     {
         var wanted = compilation.Request.OverrideMeshGateway;
         if (wanted.Mode.Length > 0 && wanted.Mode != configured.Mode)

@@ -78,7 +78,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     /// service <c>api.shop</c>, so one would receive the other's traffic. In a chain for a proxy, the later of the two
     /// gets a suffix.
     /// </summary>
-    public string IdOf(TargetName name)
+    public string AssignId(TargetName name)
     {
         var id = name.Id;
         return IsCheck || _owners.TryAdd(id, name.Service) || _owners[id] == name.Service ? id : $"{id}~{name.Service}";

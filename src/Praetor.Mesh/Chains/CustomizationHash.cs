@@ -15,7 +15,7 @@ internal static class CustomizationHash
     private const int LengthMax = 8;
 
     /// <summary>Empty if no override is set.</summary>
-    public static string Of(ChainOverrides applied)
+    public static string Compute(ChainOverrides applied)
     {
         if (applied is { OverrideProtocol: "", OverrideMeshGateway.Mode: "", OverrideConnectTimeout.Nanoseconds: 0 })
         {
@@ -23,21 +23,21 @@ internal static class CustomizationHash
         }
 
         // A struct's hash combines the hashes of its type name and its fields. The outer struct's type has no name.
-        var gateway = OfText("MeshGatewayConfig") ^ OfField("Mode", OfText(applied.OverrideMeshGateway.Mode));
+        var gateway = HashText("MeshGatewayConfig") ^ HashField("Mode", HashText(applied.OverrideMeshGateway.Mode));
         var hash =
-            OfText("")
-            ^ OfField("OverrideMeshGateway", gateway)
-            ^ OfField("OverrideProtocol", OfText(applied.OverrideProtocol))
-            ^ OfField("OverrideConnectTimeout", OfNumbers((ulong)applied.OverrideConnectTimeout.Nanoseconds));
+            HashText("")
+            ^ HashField("OverrideMeshGateway", gateway)
+            ^ HashField("OverrideProtocol", HashText(applied.OverrideProtocol))
+            ^ HashField("OverrideConnectTimeout", HashNumbers((ulong)applied.OverrideConnectTimeout.Nanoseconds));
         var digits = hash.ToString("x", CultureInfo.InvariantCulture);
         return digits[..Math.Min(LengthMax, digits.Length)];
     }
 
-    private static ulong OfField(string name, ulong value) => OfNumbers(OfText(name), value);
+    private static ulong HashField(string name, ulong value) => HashNumbers(HashText(name), value);
 
-    private static ulong OfText(string text) => OfBytes(Encoding.UTF8.GetBytes(text));
+    private static ulong HashText(string text) => HashBytes(Encoding.UTF8.GetBytes(text));
 
-    private static ulong OfNumbers(params ReadOnlySpan<ulong> numbers)
+    private static ulong HashNumbers(params ReadOnlySpan<ulong> numbers)
     {
         var bytes = new byte[numbers.Length * sizeof(ulong)];
         for (var at = 0; at < numbers.Length; at++)
@@ -45,10 +45,10 @@ internal static class CustomizationHash
             BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(at * sizeof(ulong)), numbers[at]);
         }
 
-        return OfBytes(bytes);
+        return HashBytes(bytes);
     }
 
     /// <summary>FNV-1 with 64 bits: http://www.isthe.com/chongo/tech/comp/fnv/</summary>
-    private static ulong OfBytes(byte[] bytes) =>
+    private static ulong HashBytes(byte[] bytes) =>
         bytes.Aggregate(0xcbf29ce484222325, static (hash, next) => (hash * 0x100000001b3) ^ next);
 }

@@ -26,7 +26,7 @@ public static class BuiltInProxySupport
     /// <param name="proxies">The proxies to which the config entry applies, as far as the writer may see them.</param>
     /// <param name="isComplete">False if there may be other proxies.</param>
     /// <returns>ASCII text for an HTTP header; null if no built-in proxy is affected.</returns>
-    public static string? WarningOf(EnvoyExtension extension, IEnumerable<ProxyStatus> proxies, bool isComplete)
+    public static string? BuildWarning(EnvoyExtension extension, IEnumerable<ProxyStatus> proxies, bool isComplete)
     {
         var kind = EnvoyExtensionRules.ParseArguments(extension, out _)
             is LuaArguments { ProxyType: not "" and var type }

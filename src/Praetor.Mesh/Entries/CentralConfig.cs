@@ -83,7 +83,7 @@ public static class CentralConfig
         var merged = registered
             .Select(upstream =>
                 ServiceConfigRequest.IsService(upstream)
-                && byName[ServiceConfigRequest.NameOf(upstream)].FirstOrDefault() is { } settings
+                && byName[ServiceConfigRequest.ToName(upstream)].FirstOrDefault() is { } settings
                     ? Merge(upstream, settings)
                     : upstream
             )
@@ -93,7 +93,7 @@ public static class CentralConfig
             // A transparent proxy reaches services that its registration does not name.
             var known = registered
                 .Where(ServiceConfigRequest.IsService)
-                .Select(ServiceConfigRequest.NameOf)
+                .Select(ServiceConfigRequest.ToName)
                 .ToHashSet();
             merged.AddRange(central.Where(it => !known.Contains(it.Upstream)).Select(Synthetic));
         }
@@ -122,7 +122,7 @@ public static class CentralConfig
         return upstream with
         {
             Config = config,
-            MeshGateway = upstream.MeshGateway.Mode.Length > 0 ? upstream.MeshGateway : MeshGatewayOf(central),
+            MeshGateway = upstream.MeshGateway.Mode.Length > 0 ? upstream.MeshGateway : ReadMeshGateway(central),
         };
     }
 
@@ -134,11 +134,11 @@ public static class CentralConfig
             DestinationPartition = "default",
             DestinationPeer = central.Upstream.Peer,
             Config = central.Config,
-            MeshGateway = MeshGatewayOf(central),
+            MeshGateway = ReadMeshGateway(central),
             CentrallyConfigured = true,
         };
 
-    private static MeshGatewayConfig MeshGatewayOf(UpstreamSettings central) =>
+    private static MeshGatewayConfig ReadMeshGateway(UpstreamSettings central) =>
         central.Config?.GetValueOrDefault(MeshGateway) is IReadOnlyDictionary<string, object?> gateway
         && gateway.GetValueOrDefault("Mode") is string mode
             ? new MeshGatewayConfig { Mode = mode }

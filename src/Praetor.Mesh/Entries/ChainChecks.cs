@@ -67,17 +67,17 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
             ConfigEntryKinds.IngressGateway => ([], [changed], []),
             ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup => (
                 RoutingEntries.AllIn(_after).Select(static it => it.Name),
-                [.. _after.OfKind(ConfigEntryKinds.IngressGateway)],
-                [.. _after.OfKind(ConfigEntryKinds.ServiceIntentions)]
+                [.. _after.ListKind(ConfigEntryKinds.IngressGateway)],
+                [.. _after.ListKind(ConfigEntryKinds.ServiceIntentions)]
             ),
             _ => (
                 EntryLinks.FindEntriesThatName(_after, name).Select(static it => it.Name).Prepend(name),
                 [
                     .. _after
-                        .OfKind(ConfigEntryKinds.IngressGateway)
+                        .ListKind(ConfigEntryKinds.IngressGateway)
                         .Where(gateway => ListedBy(gateway).Any(it => NameCase.Same(it.Service, name))),
                 ],
-                [.. _after.OfKind(ConfigEntryKinds.ServiceIntentions)]
+                [.. _after.ListKind(ConfigEntryKinds.ServiceIntentions)]
             ),
         };
     }
@@ -114,13 +114,13 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
     }
 
     private string? ValidateExportedTargets(string service) =>
-        !Protocols.IsHttp(ChainOf(service).Protocol)
+        !Protocols.IsHttp(FindChain(service).Protocol)
         && CheckedChain.Compile(before, service, ChainPurpose.UnboundedCheck).Chain is { } old
         && CheckedChain.Compile(_after, service, ChainPurpose.UnboundedCheck).Chain is { } chain
             ? ExportChecks.ValidateNewTarget((old, chain))
             : null;
 
-    private (string Protocol, bool IsRouted) ChainOf(string service) =>
+    private (string Protocol, bool IsRouted) FindChain(string service) =>
         _compiled.TryGetValue(service, out var chain) ? chain : (Protocols.Resolve(_after, service), false);
 
     /// <summary>
@@ -129,7 +129,7 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
     /// </summary>
     private string? ValidateListener((string Service, string Protocol) listed)
     {
-        var (protocol, isRouted) = ChainOf(listed.Service);
+        var (protocol, isRouted) = FindChain(listed.Service);
         var isTolerated =
             changed.Kind != ConfigEntryKinds.IngressGateway && listed.Protocol == Protocols.Tcp && !isRouted;
         return protocol == listed.Protocol || isTolerated
@@ -140,7 +140,7 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
 
     private string? ValidatePermissions(ConfigEntry intentions) =>
         intentions.As<ServiceIntentions>().Sources?.Any(static source => source.Permissions?.Count > 0) == true
-        && ChainOf(intentions.Name).Protocol is var protocol
+        && FindChain(intentions.Name).Protocol is var protocol
         && !Protocols.IsHttp(protocol)
             ? $"service {GoQuote.Quote(intentions.Name)} has protocol {GoQuote.Quote(protocol)}, which is incompatible with L7 intentions permissions"
             : null;

@@ -30,7 +30,7 @@ internal sealed class CheckedChain
         Service = service;
         var found = new Dictionary<(string, string), ConfigEntry?>();
         var (chain, compilation) = Compile(
-            new EntrySet((kind, name) => found[(kind, name)] = entries.Find(kind, name), entries.OfKind),
+            new EntrySet((kind, name) => found[(kind, name)] = entries.Find(kind, name), entries.ListKind),
             service,
             purpose
         );
@@ -72,7 +72,7 @@ internal sealed class CheckedChain
     public static IEnumerable<CheckedChain> AllIn(EntrySet entries, ConfigEntry? changed) =>
         RoutingEntries
             .AllIn(entries)
-            .Concat(entries.OfKind(ConfigEntryKinds.ServiceIntentions))
+            .Concat(entries.ListKind(ConfigEntryKinds.ServiceIntentions))
             .Select(static it => it.Name)
             .Distinct(StringComparer.Ordinal)
             .Select(service => Create(entries, service, changed))

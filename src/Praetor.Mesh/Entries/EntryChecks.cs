@@ -36,7 +36,7 @@ public static class EntryChecks
     /// <summary>The services whose chains crash a Consul 1.16 server that compiles them.</summary>
     public static IEnumerable<string> ChainsThatStopConsul(EntrySet entries) =>
         entries
-            .OfKind(ConfigEntryKinds.ServiceSplitter)
+            .ListKind(ConfigEntryKinds.ServiceSplitter)
             .Select(static it => it.Name)
             .Where(service => StopsConsul(entries, service));
 
@@ -110,7 +110,7 @@ public static class EntryChecks
     {
         List<string> faults =
         [
-            .. from provider in ProvidersOf(intentions).Distinct(StringComparer.Ordinal)
+            .. from provider in ListProviders(intentions).Distinct(StringComparer.Ordinal)
             where entries.Find(ConfigEntryKinds.JwtProvider, provider) is null
             select $"Referenced JWT Provider does not exist. Provider Name: {provider}",
         ];
@@ -119,13 +119,13 @@ public static class EntryChecks
 
     private static string? ValidateProviderUnused(EntrySet entries, string provider) =>
         entries
-            .OfKind(ConfigEntryKinds.ServiceIntentions)
-            .FirstOrDefault(it => ProvidersOf(it).Contains(provider, NameCase.Comparer))
+            .ListKind(ConfigEntryKinds.ServiceIntentions)
+            .FirstOrDefault(it => ListProviders(it).Contains(provider, NameCase.Comparer))
             is { } user
             ? $"cannot delete jwt provider config entry referenced by an intention. Provider name: {provider}, intention name: {user.Name}"
             : null;
 
-    private static IEnumerable<string> ProvidersOf(ConfigEntry entry)
+    private static IEnumerable<string> ListProviders(ConfigEntry entry)
     {
         var intentions = entry.As<ServiceIntentions>();
         return (intentions.Sources ?? [])

@@ -21,7 +21,7 @@ public static class EntryDecision
     /// <param name="entry">As the client sent it.</param>
     /// <param name="entries">The stored config entries to which it will be applied.</param>
     /// <param name="isLimited">See <see cref="EntryLimits.IsLimited"/>.</param>
-    public static RpcResult<ConfigEntry?> OfWrite(ConfigEntry entry, EntrySet entries, bool isLimited)
+    public static RpcResult<ConfigEntry?> DecideWrite(ConfigEntry entry, EntrySet entries, bool isLimited)
     {
         if (ConfigEntryKinds.FindWritable(entry.Kind) is not { } kind)
         {
@@ -72,11 +72,11 @@ public static class EntryDecision
         }
 
         var present = entries.Find(entry.Kind, normalized.Name);
-        return present is not null && HashOf(present) == HashOf(normalized)
+        return present is not null && ComputeHash(present) == ComputeHash(normalized)
             ? RpcResult.Success<ConfigEntry?>(null)
             : normalized;
     }
 
     /// <summary>Recomputes the hash, because a Consul leader stores a different one.</summary>
-    private static ulong HashOf(ConfigEntry entry) => entry.WithHash().Hash;
+    private static ulong ComputeHash(ConfigEntry entry) => entry.WithHash().Hash;
 }

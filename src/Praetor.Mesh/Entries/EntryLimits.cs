@@ -48,7 +48,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
     public RpcError? Validate(string op, IntentionMutation mutation) =>
         _limits == default
             ? null
-            : IntentionEdit.Of(entries, op, mutation) switch
+            : IntentionEdit.Plan(entries, op, mutation) switch
             {
                 { Fault: { } fault } => ToError(fault),
                 { Entry: { } entry, IsDeleted: false } => Validate(entry),
@@ -80,12 +80,12 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
             return $"The entry would be larger than {SizeLimits.ConfigEntries.EntryBytes} bytes, which needs mesh:write";
         }
 
-        if (Exceeds(SubsetCost.Of, SizeLimits.ConfigEntries.Subsets))
+        if (Exceeds(SubsetCost.Estimate, SizeLimits.ConfigEntries.Subsets))
         {
             return SubsetCost.TooHigh;
         }
 
-        if (Exceeds(RepeatedBytesOf, SizeLimits.ConfigEntries.RepeatedBySourcesBytes))
+        if (Exceeds(CountRepeatedBytes, SizeLimits.ConfigEntries.RepeatedBySourcesBytes))
         {
             return $"JWT and Meta, repeated for each source, would be larger than {SizeLimits.ConfigEntries.RepeatedBySourcesBytes} bytes, which needs mesh:write";
         }
@@ -95,12 +95,12 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
             return null;
         }
 
-        if (Exceeds(static it => UpstreamBytesOf(it.As<ServiceDefaults>()), SizeLimits.ConfigEntries.PerUpstreamBytes))
+        if (Exceeds(static it => CountUpstreamBytes(it.As<ServiceDefaults>()), SizeLimits.ConfigEntries.PerUpstreamBytes))
         {
             return $"The entry would add more than {SizeLimits.ConfigEntries.PerUpstreamBytes} bytes to each upstream, which needs mesh:write";
         }
 
-        if (Exceeds(ProxyBytesOf, SizeLimits.ConfigEntries.PerProxyBytes))
+        if (Exceeds(CountProxyBytes, SizeLimits.ConfigEntries.PerProxyBytes))
         {
             return $"The entry would add more than {SizeLimits.ConfigEntries.PerProxyBytes} bytes to each proxy, which needs mesh:write";
         }
@@ -111,7 +111,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
             _limits.BoundsCost && sizeOf(entry) is var size && size > max && (stored is null || size > sizeOf(stored));
     }
 
-    private static long RepeatedBytesOf(ConfigEntry entry) =>
+    private static long CountRepeatedBytes(ConfigEntry entry) =>
         entry.Kind == ConfigEntryKinds.ServiceIntentions
         && entry.As<ServiceIntentions>() is { Sources: { } sources } intentions
             ? sources.Count * WireRecords.GetLength(intentions with { Sources = null })
@@ -121,7 +121,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
     /// Returns the most that the config entry adds to one upstream. This includes the longest override, because a
     /// registration can name the same service in many datacenters.
     /// </summary>
-    private static long UpstreamBytesOf(ServiceDefaults service)
+    private static long CountUpstreamBytes(ServiceDefaults service)
     {
         var longest = 0L;
         foreach (var upstream in service.UpstreamConfig?.Overrides ?? [])
@@ -129,17 +129,17 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
             longest = Math.Max(longest, WireRecords.GetLength(upstream with { Name = "", Peer = "" }));
         }
 
-        return CommonBytesOf(service) + longest;
+        return CountCommonBytes(service) + longest;
     }
 
-    private static long ProxyBytesOf(ConfigEntry entry)
+    private static long CountProxyBytes(ConfigEntry entry)
     {
         var service = entry.As<ServiceDefaults>();
         return entry.WithIndexes(0, 0).Content.Encoded.Length
-            + ((service.UpstreamConfig?.Overrides?.Count ?? 0) * CommonBytesOf(service));
+            + ((service.UpstreamConfig?.Overrides?.Count ?? 0) * CountCommonBytes(service));
     }
 
-    private static long CommonBytesOf(ServiceDefaults service) =>
+    private static long CountCommonBytes(ServiceDefaults service) =>
         WireRecords.GetLength(service.MeshGateway)
         + (service.UpstreamConfig?.Defaults is { } defaults ? WireRecords.GetLength(defaults) : 0);
 

@@ -17,7 +17,7 @@ public static class EntryLinks
     // The time to update an index grows with the square of a record's keys.
     private const int KeysMax = 32;
 
-    public static IReadOnlyList<string> KeysOf(ConfigEntry entry)
+    public static IReadOnlyList<string> ListKeys(ConfigEntry entry)
     {
         try
         {

@@ -22,7 +22,7 @@ public sealed class EntrySet(
     /// The exports, in which each sameness group is replaced by its peers; an empty record if there is no such entry.
     /// </summary>
     public ExportedServices Exports =>
-        find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().WithPeersOf(GroupOf)
+        find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().WithGroupsExpanded(FindGroup)
         ?? ExportedServices.Empty;
 
     /// <summary>The sameness group to which services without a resolver fail over; null if there is none.</summary>
@@ -33,21 +33,21 @@ public sealed class EntrySet(
 
     public ConfigEntry? Find(string kind, string name) => find(kind, name);
 
-    public IEnumerable<ConfigEntry> OfKind(string kind) => list(kind);
+    public IEnumerable<ConfigEntry> ListKind(string kind) => list(kind);
 
     public ServiceDefaults? FindDefaults(string service) =>
         find(ConfigEntryKinds.ServiceDefaults, service)?.As<ServiceDefaults>();
 
-    public ServiceRouter? RouterOf(string service) =>
+    public ServiceRouter? FindRouter(string service) =>
         find(ConfigEntryKinds.ServiceRouter, service)?.As<ServiceRouter>();
 
-    public ServiceSplitter? SplitterOf(string service) =>
+    public ServiceSplitter? FindSplitter(string service) =>
         find(ConfigEntryKinds.ServiceSplitter, service)?.As<ServiceSplitter>();
 
-    public ServiceResolver? ResolverOf(string service) =>
+    public ServiceResolver? FindResolver(string service) =>
         find(ConfigEntryKinds.ServiceResolver, service)?.As<ServiceResolver>();
 
-    public SamenessGroup? GroupOf(string name) => find(ConfigEntryKinds.SamenessGroup, name)?.As<SamenessGroup>();
+    public SamenessGroup? FindGroup(string name) => find(ConfigEntryKinds.SamenessGroup, name)?.As<SamenessGroup>();
 
     internal IEnumerable<ConfigEntry> Linked(string kind, string key) =>
         linked?.Invoke(kind, key) ?? (key == EntryLinks.Any ? list(kind) : []);

@@ -58,7 +58,7 @@ internal sealed class ExportChecks(EntrySet entries)
                 ConfigEntryKinds.ServiceResolver,
                 _resolvers
             )
-            .Select(name => Validate(entries.ResolverOf(name) ?? ServiceResolver.Empty))
+            .Select(name => Validate(entries.FindResolver(name) ?? ServiceResolver.Empty))
             .FirstOrDefault(static it => it is not null);
         return fault is null ? null : $"peer exported service {GoQuote.Quote(service)} {fault}";
     }
@@ -100,15 +100,15 @@ internal sealed class ExportChecks(EntrySet entries)
     /// </summary>
     public static string? ValidateNewTarget((DiscoveryChain Before, DiscoveryChain After) chains)
     {
-        var known = TargetsOf(chains.Before).Select(static target => target.Service).ToHashSet(StringComparer.Ordinal);
-        return TargetsOf(chains.After).FirstOrDefault(target => !known.Contains(target.Service)) is { } added
+        var known = ListTargets(chains.Before).Select(static target => target.Service).ToHashSet(StringComparer.Ordinal);
+        return ListTargets(chains.After).FirstOrDefault(target => !known.Contains(target.Service)) is { } added
             ? $"peer exported service {GoQuote.Quote(chains.After.ServiceName)} uses protocol={GoQuote.Quote(chains.After.Protocol)} "
                 + $"and cannot introduce new discovery chain targets like {GoQuote.Quote(added.ID)}"
             : null;
     }
 
     /// <summary>The targets of the resolver nodes, excluding failover targets.</summary>
-    private static IEnumerable<ChainTarget> TargetsOf(DiscoveryChain chain) =>
+    private static IEnumerable<ChainTarget> ListTargets(DiscoveryChain chain) =>
         (chain.Nodes?.Values ?? [])
             .Select(node => node.Resolver is { } resolver ? chain.Targets?[resolver.Target] : null)
             .OfType<ChainTarget>();

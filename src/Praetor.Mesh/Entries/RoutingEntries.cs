@@ -57,7 +57,7 @@ public static class RoutingEntries
         return reached;
     }
 
-    internal static IEnumerable<ConfigEntry> AllIn(EntrySet entries) => Kinds.SelectMany(entries.OfKind);
+    internal static IEnumerable<ConfigEntry> AllIn(EntrySet entries) => Kinds.SelectMany(entries.ListKind);
 
     internal static bool ExistFor(EntrySet entries, string service) =>
         Kinds.Any(kind => entries.Find(kind, service) is not null);

@@ -15,7 +15,7 @@ internal static class SamenessChecks
         entry.Kind switch
         {
             ConfigEntryKinds.SamenessGroup => entries
-                .OfKind(ConfigEntryKinds.SamenessGroup)
+                .ListKind(ConfigEntryKinds.SamenessGroup)
                 .Where(other => !NameCase.Same(other.Name, entry.Name))
                 .Select(other => ValidatePair((other.As<SamenessGroup>(), entry.As<SamenessGroup>())))
                 .FirstOrDefault(static fault => fault is not null),
@@ -28,14 +28,14 @@ internal static class SamenessChecks
     /// <summary>Why a group cannot be deleted; null if it can.</summary>
     public static string? ValidateDeletion(EntrySet entries, string group) =>
         SamenessUses
-            .Kinds.SelectMany(entries.OfKind)
+            .Kinds.SelectMany(entries.ListKind)
             .FirstOrDefault(it => SamenessUses.In(it).Contains(group, NameCase.Comparer))
             is { } user
             ? $"cannot delete sameness group {GoQuote.Quote(group)}: {user.Kind} {GoQuote.Quote(user.Name)} refers to it"
             : null;
 
     private static string? MissingIn(EntrySet entries, ConfigEntry entry) =>
-        SamenessUses.In(entry).FirstOrDefault(group => entries.GroupOf(group) is null);
+        SamenessUses.In(entry).FirstOrDefault(group => entries.FindGroup(group) is null);
 
     private static string? ValidatePair((SamenessGroup Stored, SamenessGroup Written) groups)
     {

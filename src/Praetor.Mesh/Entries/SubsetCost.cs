@@ -17,7 +17,7 @@ internal static class SubsetCost
     public static string TooHigh =>
         $"The resolver would have more than {SizeLimits.ConfigEntries.Subsets} subsets, which needs mesh:write. One whose filter is long or has \"matches\" counts as {OfCostlyFilter}";
 
-    public static long Of(ConfigEntry entry)
+    public static long Estimate(ConfigEntry entry)
     {
         if (entry.Kind != ConfigEntryKinds.ServiceResolver || entry.As<ServiceResolver>().Subsets is not { } subsets)
         {
@@ -27,7 +27,7 @@ internal static class SubsetCost
         long cost = 0;
         foreach (var (_, subset) in subsets)
         {
-            cost += Of(subset.Filter);
+            cost += Estimate(subset.Filter);
         }
 
         return cost;
@@ -35,7 +35,7 @@ internal static class SubsetCost
 
     // Estimates the cost from the text alone. Compiling thousands of expressions would delay all other config entry
     // writes.
-    private static int Of(string filter) =>
+    private static int Estimate(string filter) =>
         filter.Length > RecordFilter.SmallMax || filter.Contains("matches", StringComparison.Ordinal)
             ? OfCostlyFilter
             : 1;

@@ -16,7 +16,7 @@ public static class CatalogFindings
 
     /// <param name="catalog">What the reader may see.</param>
     /// <param name="isStarting">Whether all failing instances of a service have only just been registered.</param>
-    public static IEnumerable<Finding> Of(ReadableCatalog catalog, Func<string, bool> isStarting)
+    public static IEnumerable<Finding> Examine(ReadableCatalog catalog, Func<string, bool> isStarting)
     {
         var summary = catalog.Summarize(Worst);
         var failing = (summary.Services ?? [])
@@ -25,7 +25,7 @@ public static class CatalogFindings
         var ofServices =
             from row in failing
             where !RepeatsItsService(row, failing)
-            let finding = OfService(row)
+            let finding = ReportService(row)
             select finding.Kind is FindingKinds.ServiceDegraded or FindingKinds.SidecarsDegraded
             && row.Cause?.ServiceID.Length > 0
             && isStarting(row.Name)
@@ -35,7 +35,7 @@ public static class CatalogFindings
                     Remedy = "The failing instances are new. Wait until they have started",
                 }
                 : finding;
-        return ofServices.Concat((summary.Nodes ?? []).Select(OfNode).OfType<Finding>());
+        return ofServices.Concat((summary.Nodes ?? []).Select(CheckNode).OfType<Finding>());
     }
 
     /// <summary>
@@ -59,7 +59,7 @@ public static class CatalogFindings
             && row.Instances.Critical <= owner.Critical + owner.Maintenance;
     }
 
-    private static Finding OfService(ServiceRow row)
+    private static Finding ReportService(ServiceRow row)
     {
         var (counts, isSidecar) = (row.Instances, row.SidecarOf.Length > 0);
         var name = isSidecar ? row.SidecarOf : row.Name;
@@ -94,8 +94,8 @@ public static class CatalogFindings
             Remedy =
                 kind == FindingKinds.Maintenance
                     ? "When the work is done, run `praetor maint -disable` on the node"
-                    : $"Fix the problem that the check reports. To list all instances, run: praetor health {ShellWord.OfArguments(row.Name)}",
-            Detail = DetailOf(row.Cause),
+                    : $"Fix the problem that the check reports. To list all instances, run: praetor health {ShellWord.QuoteArguments(row.Name)}",
+            Detail = FormatDetail(row.Cause),
             Service = name,
             Healthy = counts.Passing,
             Total = total,
@@ -103,7 +103,7 @@ public static class CatalogFindings
         };
     }
 
-    private static Finding? OfNode(NodeRow row)
+    private static Finding? CheckNode(NodeRow row)
     {
         if (row.Cause is not { } cause)
         {
@@ -116,7 +116,7 @@ public static class CatalogFindings
             Kind = FindingKinds.NodeDown,
             Problem = $"Node {row.Name} is failing",
             Remedy = "Fix the problem that the check reports",
-            Detail = DetailOf(cause),
+            Detail = FormatDetail(cause),
             Node = row.Name,
             Cause = cause,
         };
@@ -142,7 +142,7 @@ public static class CatalogFindings
     }
 
     // Maintenance has its reason in the notes.
-    private static string DetailOf(HealthCheck? cause) =>
+    private static string FormatDetail(HealthCheck? cause) =>
         cause is null
             ? ""
             : $"{cause.CheckID} on {cause.Node}: {(cause.Output.Length > 0 ? cause.Output : cause.Notes)}".TrimEnd(

@@ -18,10 +18,10 @@ public static class MeshFindings
     // Every public gateway gets requests for unknown hosts. They show a fault only if no call has a route for a while.
     private static readonly TimeSpan UnroutedTimeMin = TimeSpan.FromMinutes(1);
 
-    public static IEnumerable<Finding> OfCalls(IEnumerable<EdgeTraffic> edges) =>
+    public static IEnumerable<Finding> CheckCalls(IEnumerable<EdgeTraffic> edges) =>
         from edge in edges
         where !edge.HasNoRoute
-        let step = CallSteps.OfTraffic(edge)
+        let step = CallSteps.CheckTraffic(edge)
         where step is { Status: HealthStatus.Warning or HealthStatus.Critical }
         let isToService = edge.Destination.Length > 0
         select new Finding
@@ -32,7 +32,7 @@ public static class MeshFindings
             Detail = step.Detail,
             Remedy = isToService
                 ? $"{step.Remedy}. To check each step, run: praetor troubleshoot call "
-                    + ShellWord.OfArguments(edge.Source, edge.Destination)
+                    + ShellWord.QuoteArguments(edge.Source, edge.Destination)
                 : step.Remedy,
             Source = edge.Source,
             Service = edge.Destination,
@@ -62,7 +62,7 @@ public static class MeshFindings
     /// <summary>
     /// Returns a note if proxies are running but have observed no recent calls, so failures would go unnoticed.
     /// </summary>
-    public static IEnumerable<Finding> OfIdleMesh(
+    public static IEnumerable<Finding> CheckIdleMesh(
         IEnumerable<ProxyStatus> proxies,
         IEnumerable<EdgeTraffic> edges,
         DateTimeOffset now
@@ -83,16 +83,16 @@ public static class MeshFindings
     }
 
     /// <summary>One finding for each service and kind, which names the first affected proxy.</summary>
-    public static IEnumerable<Finding> OfProxies(IReadOnlyList<ProxyStatus> proxies, DateTimeOffset now) =>
+    public static IEnumerable<Finding> CheckProxies(IReadOnlyList<ProxyStatus> proxies, DateTimeOffset now) =>
         proxies
-            .Select(it => OfProxy(it, now))
+            .Select(it => CheckProxy(it, now))
             .OfType<Finding>()
             .DistinctBy(static it => (it.Kind, it.Service))
-            .Concat(OfGateways(proxies, now));
+            .Concat(CheckGateways(proxies, now));
 
-    private static IEnumerable<Finding> OfGateways(IEnumerable<ProxyStatus> proxies, DateTimeOffset now) =>
+    private static IEnumerable<Finding> CheckGateways(IEnumerable<ProxyStatus> proxies, DateTimeOffset now) =>
         from instances in proxies.Where(GatewaySteps.IsGateway).GroupBy(static it => it.Service, StringComparer.Ordinal)
-        from found in GatewaySteps.Of(instances, now)
+        from found in GatewaySteps.Check(instances, now)
         select new Finding
         {
             Severity = found.Step.Status,
@@ -104,12 +104,12 @@ public static class MeshFindings
             Node = found.Proxy.Node,
         };
 
-    private static Finding? OfProxy(ProxyStatus proxy, DateTimeOffset now)
+    private static Finding? CheckProxy(ProxyStatus proxy, DateTimeOffset now)
     {
         var isRejecting = proxy.State == ProxyStatus.Rejecting;
         if (!isRejecting && !CallSteps.HasExpired(proxy, now))
         {
-            return OfDisconnected(proxy, now);
+            return CheckStream(proxy, now);
         }
 
         var name = proxy.Service.Length > 0 ? proxy.Service : proxy.ID;
@@ -127,7 +127,7 @@ public static class MeshFindings
         };
     }
 
-    private static Finding? OfDisconnected(ProxyStatus proxy, DateTimeOffset now)
+    private static Finding? CheckStream(ProxyStatus proxy, DateTimeOffset now)
     {
         if (GatewaySteps.IsGateway(proxy) || !CallSteps.HasLostStream(proxy, now))
         {

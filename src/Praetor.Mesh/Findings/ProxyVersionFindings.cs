@@ -9,7 +9,7 @@ public static class ProxyVersionFindings
     // An upgrade affects every host, so there is only one note, with a few examples.
     private const int ExamplesMax = 5;
 
-    public static IEnumerable<Finding> Of(IEnumerable<ProxyStatus> proxies)
+    public static IEnumerable<Finding> Examine(IEnumerable<ProxyStatus> proxies)
     {
         var outdated = proxies.Where(static it => it.IsOutdated).ToList();
         if (outdated.Count == 0)

@@ -15,7 +15,7 @@ public static class SigningFindings
     /// <param name="failures">The problems of the kind <see cref="AgentProblem.NotSigned"/>.</param>
     /// <param name="proxies">Renewal times are random, so a certificate that is not yet due may expire first.</param>
     /// <param name="now">The current time.</param>
-    public static IEnumerable<Finding> Of(
+    public static IEnumerable<Finding> Examine(
         string provider,
         IReadOnlyList<AgentProblem> failures,
         IEnumerable<ProxyStatus> proxies,

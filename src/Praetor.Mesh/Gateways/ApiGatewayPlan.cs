@@ -23,16 +23,16 @@ public static class ApiGatewayPlan
     {
         List<GatewayBinding> gateways =
         [
-            .. entries.OfKind(ConfigEntryKinds.ApiGateway).Select(it => new GatewayBinding(entries, it)),
+            .. entries.ListKind(ConfigEntryKinds.ApiGateway).Select(it => new GatewayBinding(entries, it)),
         ];
         var byName = gateways.ToDictionary(static it => it.Gateway.Name, NameCase.Comparer);
         var chains = new Dictionary<string, (string, string?)>(StringComparer.Ordinal);
         List<ConfigEntryRequest?> routes =
         [
             .. from entry in entries
-                .OfKind(ConfigEntryKinds.HttpRoute)
-                .Concat(entries.OfKind(ConfigEntryKinds.TcpRoute))
-            let route = new RouteBinding(entries, entry, ChainOf)
+                .ListKind(ConfigEntryKinds.HttpRoute)
+                .Concat(entries.ListKind(ConfigEntryKinds.TcpRoute))
+            let route = new RouteBinding(entries, entry, ResolveChain)
             select StatusWrite(entry, route.Route.Status, route.BindTo(byName), now),
         ];
 
@@ -42,7 +42,7 @@ public static class ApiGatewayPlan
             .. gateways
                 .Select(it => BoundWrite(entries, it.Bound()))
                 .Concat(
-                    from bound in entries.OfKind(ConfigEntryKinds.BoundApiGateway)
+                    from bound in entries.ListKind(ConfigEntryKinds.BoundApiGateway)
                     where !byName.ContainsKey(bound.Name)
                     select new ConfigEntryRequest(
                         ConfigEntry.ForDeletion(bound.Kind, bound.Name, bound.ModifyIndex),
@@ -54,7 +54,7 @@ public static class ApiGatewayPlan
                 .OfType<ConfigEntryRequest>(),
         ];
 
-        (string Protocol, string? Fault) ChainOf(string service) =>
+        (string Protocol, string? Fault) ResolveChain(string service) =>
             chains.TryGetValue(service, out var known)
                 ? known
                 : chains[service] = CheckedChain.Create(entries, service, changed: null) is { } chain

@@ -21,7 +21,7 @@ internal sealed class GatewayBinding
     public GatewayBinding(EntrySet entries, ConfigEntry entry)
     {
         (_entries, Entry, Gateway) = (entries, entry, entry.As<ApiGateway>());
-        _accepted = Listeners.Select(ReferencesOf).FirstOrDefault(static it => it.Status != "True")?.Reason switch
+        _accepted = Listeners.Select(CheckReferences).FirstOrDefault(static it => it.Status != "True")?.Reason switch
         {
             null => Conditions.True(Conditions.Accepted, ("Accepted", "gateway is valid")),
             InvalidCertificate => Conditions.False(
@@ -51,7 +51,7 @@ internal sealed class GatewayBinding
         [
             _accepted,
             .. from listener in Listeners
-            from condition in (EntryCondition[])[ConflictOf(listener), ReferencesOf(listener)]
+            from condition in (EntryCondition[])[CheckConflict(listener), CheckReferences(listener)]
             select condition with
             {
                 Resource = new()
@@ -73,8 +73,8 @@ internal sealed class GatewayBinding
                 .. Listeners.Select(listener => new BoundListener
                 {
                     Name = listener.Name,
-                    Routes = ListOf(RoutesOf(listener)),
-                    Certificates = ListOf(listener.Tls.Certificates?.Where(Exists) ?? []),
+                    Routes = ToDistinctList(ListRoutes(listener)),
+                    Certificates = ToDistinctList(listener.Tls.Certificates?.Where(Exists) ?? []),
                 }),
             ],
             Services = _routes
@@ -82,27 +82,27 @@ internal sealed class GatewayBinding
                 .Distinct()
                 .SelectMany(static route => route.Route.ServiceNames().Select(service => (service, route.Reference)))
                 .GroupBy(static it => it.service, static it => it.Reference, StringComparer.Ordinal)
-                .ToDictionary(static it => it.Key, ListOf, StringComparer.Ordinal),
+                .ToDictionary(static it => it.Key, ToDistinctList, StringComparer.Ordinal),
         };
 
     /// <summary>Removes duplicates. Returns null instead of an empty list, as Consul does.</summary>
-    private static IReadOnlyList<EntryReference>? ListOf(IEnumerable<EntryReference> references) =>
+    private static IReadOnlyList<EntryReference>? ToDistinctList(IEnumerable<EntryReference> references) =>
         references.Distinct().ToList() is { Count: > 0 } all ? all : null;
 
-    private IEnumerable<EntryReference> RoutesOf(ApiGatewayListener listener) =>
+    private IEnumerable<EntryReference> ListRoutes(ApiGatewayListener listener) =>
         _routes.Where(it => it.Listener == listener.Name).Select(static it => it.Route.Reference);
 
     private bool Exists(EntryReference reference) => _entries.Find(reference.Kind, reference.Name) is not null;
 
-    private EntryCondition ConflictOf(ApiGatewayListener listener) =>
-        listener.Protocol == Protocols.Tcp && ListOf(RoutesOf(listener))?.Count > 1
+    private EntryCondition CheckConflict(ApiGatewayListener listener) =>
+        listener.Protocol == Protocols.Tcp && ToDistinctList(ListRoutes(listener))?.Count > 1
             ? Conditions.True(
                 Conditions.Conflicted,
                 ("RouteConflict", "TCP-based listeners currently only support binding a single route")
             )
             : Conditions.False(Conditions.Conflicted, ("NoConflict", "listener has no route conflicts"));
 
-    private EntryCondition ReferencesOf(ApiGatewayListener listener)
+    private EntryCondition CheckReferences(ApiGatewayListener listener)
     {
         if (listener.Tls.Certificates?.LastOrDefault(it => !Exists(it)) is { } certificate)
         {
@@ -112,7 +112,7 @@ internal sealed class GatewayBinding
             );
         }
 
-        if (RouteBinding.MissingProviderOf(_entries, [listener.Default?.Jwt, listener.Override?.Jwt]) is { } provider)
+        if (RouteBinding.FindMissingProvider(_entries, [listener.Default?.Jwt, listener.Override?.Jwt]) is { } provider)
         {
             return Conditions.False(
                 Conditions.ResolvedRefs,

@@ -36,7 +36,7 @@ internal sealed class RouteBinding
                 ?? (chain.Protocol == Protocol ? null : "route protocol does not match targeted service protocol")
             )
             .FirstOrDefault(static it => it is not null);
-        _accepted = AcceptanceOf(Route, fault);
+        _accepted = DecideAcceptance(Route, fault);
     }
 
     public ConfigEntry Entry { get; }
@@ -49,7 +49,7 @@ internal sealed class RouteBinding
     private string Protocol => _http is null ? Protocols.Tcp : "http";
 
     /// <summary>Returns the first required JWT provider that has no config entry, or null.</summary>
-    public static string? MissingProviderOf(EntrySet entries, IEnumerable<JwtRequirement?> requirements) =>
+    public static string? FindMissingProvider(EntrySet entries, IEnumerable<JwtRequirement?> requirements) =>
         requirements
             .SelectMany(static it => it?.Providers ?? [])
             .Select(static it => it.Name)
@@ -74,7 +74,7 @@ internal sealed class RouteBinding
             return Conditions.False(Conditions.Bound, ("GatewayNotFound", "gateway was not found"));
         }
 
-        if (MissingProviderOf(_entries, _http?.AllFilters().Select(static it => it.Jwt) ?? []) is { } provider)
+        if (FindMissingProvider(_entries, _http?.AllFilters().Select(static it => it.Jwt) ?? []) is { } provider)
         {
             return Conditions.False(
                 Conditions.Bound,
@@ -111,7 +111,7 @@ internal sealed class RouteBinding
             );
     }
 
-    private static EntryCondition AcceptanceOf(IGatewayRoute route, string? chainFault)
+    private static EntryCondition DecideAcceptance(IGatewayRoute route, string? chainFault)
     {
         if (!route.ServiceNames().Any())
         {

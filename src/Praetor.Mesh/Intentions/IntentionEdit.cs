@@ -22,7 +22,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
     public const string GroupRejected =
         "SourceSamenessGroup field is not supported on this endpoint. Use config entries instead";
 
-    public static IntentionEdit Of(EntrySet entries, string op, IntentionMutation mutation)
+    public static IntentionEdit Plan(EntrySet entries, string op, IntentionMutation mutation)
     {
         var source = mutation.Value ?? StoredRecord<IntentionSource>.Empty;
         var stored = entries.Find(ConfigEntryKinds.ServiceIntentions, mutation.Destination.Name);
@@ -54,7 +54,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
     /// <summary>Adds a legacy source. The destination must have only legacy sources.</summary>
     private static IntentionEdit Create(ConfigEntry entry, string destination, StoredRecord<IntentionSource> source)
     {
-        var sources = StoredSources.Of(entry);
+        var sources = StoredSources.Read(entry);
         return sources.Exists(static it => it.Value.LegacyID.Length == 0)
             ? Rejected(
                 $"cannot use legacy intention API to edit intentions with a destination of {GoQuote.Quote(destination)}"
@@ -66,7 +66,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
     /// <summary>Adds a source, or replaces the one of that name.</summary>
     private static IntentionEdit Upsert(ConfigEntry entry, StoredRecord<IntentionSource> source)
     {
-        var sources = StoredSources.Of(entry);
+        var sources = StoredSources.Read(entry);
         if (IndexOf(entry, source.Value.Name) is var place and >= 0)
         {
             sources[place] = source;
@@ -82,14 +82,14 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
     /// <summary>Replaces a legacy source, and keeps its creation time.</summary>
     private static IntentionEdit Update(ConfigEntry entry, int place, StoredRecord<IntentionSource> source)
     {
-        var sources = StoredSources.Of(entry);
+        var sources = StoredSources.Read(entry);
         var created = sources[place].Value.LegacyCreateTime;
         sources[place] = WithLegacyMeta(source.With(source.Value with { LegacyCreateTime = created }));
         return With(entry, sources, hasIds: true);
     }
 
     private static List<StoredRecord<IntentionSource>> SourcesWithout(ConfigEntry entry, int place) =>
-        [.. StoredSources.Of(entry).Where((_, at) => at != place)];
+        [.. StoredSources.Read(entry).Where((_, at) => at != place)];
 
     /// <summary>A legacy source always has a metadata map, even if the request had none.</summary>
     private static StoredRecord<IntentionSource> WithLegacyMeta(StoredRecord<IntentionSource> source) =>
@@ -121,7 +121,7 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
 
     private static (ConfigEntry Entry, int Place)? Find(EntrySet entries, string id)
     {
-        foreach (var entry in entries.OfKind(ConfigEntryKinds.ServiceIntentions))
+        foreach (var entry in entries.ListKind(ConfigEntryKinds.ServiceIntentions))
         {
             var sources = entry.As<ServiceIntentions>().Sources ?? [];
             for (var place = 0; place < sources.Count; place++)

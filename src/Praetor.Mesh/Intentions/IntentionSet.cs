@@ -14,7 +14,7 @@ public static class IntentionSet
     /// Converts a source to an intention. Only a legacy intention, which has an ID, gets timestamps, its own metadata
     /// and a hash.
     /// </summary>
-    public static Intention Of(ServiceIntentions entry, IntentionSource source)
+    public static Intention ToIntention(ServiceIntentions entry, IntentionSource source)
     {
         var intention = new Intention
         {
@@ -51,7 +51,7 @@ public static class IntentionSet
     /// Converts an intention to a source for its destination's config entry. It has legacy fields only if the intention
     /// has an ID.
     /// </summary>
-    public static IntentionSource SourceOf(Intention intention)
+    public static IntentionSource ToSource(Intention intention)
     {
         var source = new IntentionSource
         {

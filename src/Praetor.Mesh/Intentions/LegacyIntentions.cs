@@ -20,12 +20,12 @@ public static class LegacyIntentions
             .ThenBy(static it => it.SourceNS == ServiceIntentions.Wildcard)
             .GroupBy(static it => NameCase.Lower(it.DestinationName), StringComparer.Ordinal)
             .OrderBy(static it => it.Key, StringComparer.Ordinal)
-            .Select(static it => EntryOf([.. it]));
+            .Select(static it => BuildEntry([.. it]));
 
     private static bool IsLocal(string space) =>
         space is "" or Intention.DefaultNamespace or ServiceIntentions.Wildcard;
 
-    private static ServiceIntentions EntryOf(List<Intention> intentions)
+    private static ServiceIntentions BuildEntry(List<Intention> intentions)
     {
         // Names that differ only in case share one config entry, which applies to only one spelling. The lower-case
         // spelling is preferred.
@@ -34,7 +34,7 @@ public static class LegacyIntentions
             .Where(it => it.DestinationName == destination)
             .DistinctBy(static it => it.SourceName, StringComparer.Ordinal)
             .Select(it =>
-                IntentionSet.SourceOf(it with { Meta = it.Meta ?? WireMap<string>.Empty }).Normalize(destination)
+                IntentionSet.ToSource(it with { Meta = it.Meta ?? WireMap<string>.Empty }).Normalize(destination)
             )
             .OrderByDescending(static it => it.Precedence);
         return new ServiceIntentions { Name = destination, Sources = [.. sources] };

@@ -17,8 +17,8 @@ public abstract record SpiffeId(string Host)
     /// <summary>The trust domain of the cluster with this ID, in lower case.</summary>
     public static string GetTrustDomain(string clusterId) => NameCase.Lower(clusterId) + ".consul";
 
-    /// <summary>The URI, as <see cref="SpiffeUri.Of"/> writes it.</summary>
-    public sealed override string ToString() => SpiffeUri.Of(this);
+    /// <summary>The URI, as <see cref="SpiffeUri.Format"/> writes it.</summary>
+    public sealed override string ToString() => SpiffeUri.Format(this);
 }
 
 /// <summary>A service, or an ingress or API gateway: <c>/ns/default/dc/dc1/svc/web</c>.</summary>

@@ -17,7 +17,7 @@ public static class SpiffeUri
     /// <summary>
     /// The URI of an ID. Names are escaped as Go escapes a path, and a slash in a name is escaped too.
     /// </summary>
-    public static string Of(SpiffeId id)
+    public static string Format(SpiffeId id)
     {
         string[] partition = id.Partition == SpiffeId.Default ? [] : ["ap", id.Partition];
         string[] path = id switch
@@ -55,27 +55,27 @@ public static class SpiffeUri
             && !uri.Any(static c => c is '?' or '#' || char.IsControl(c))
             && !host.AsSpan().ContainsAny('@', '%', ' ')
             && path.All(IsSegment)
-                ? IdOf(host, [.. path.Select(Uri.UnescapeDataString)])
+                ? ParseId(host, [.. path.Select(Uri.UnescapeDataString)])
                 : null;
         fault = id is null ? $"SPIFFE ID is not in the expected format: {uri}" : null;
         return id is not null;
     }
 
-    private static SpiffeId? IdOf(string host, string[] path) =>
+    private static SpiffeId? ParseId(string host, string[] path) =>
         path switch
         {
             [] when host.IndexOf('.', StringComparison.Ordinal) > 0 => new CASpiffeId(host),
             ["agent", "server", "dc", var datacenter] => new ServerSpiffeId(host, datacenter),
-            ["ap", var partition, .. var rest] => PartitionedIdOf(host, rest) is { } id
+            ["ap", var partition, .. var rest] => ParsePartitionedId(host, rest) is { } id
                 ? id with
                 {
                     Partition = partition,
                 }
                 : null,
-            _ => PartitionedIdOf(host, path),
+            _ => ParsePartitionedId(host, path),
         };
 
-    private static SpiffeId? PartitionedIdOf(string host, string[] path) =>
+    private static SpiffeId? ParsePartitionedId(string host, string[] path) =>
         path switch
         {
             ["ns", var space, "dc", var datacenter, "svc", var name] => new ServiceSpiffeId(host, datacenter, name)

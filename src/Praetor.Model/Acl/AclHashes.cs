@@ -13,19 +13,19 @@ public static class AclHashes
     public static AclPolicy Hashed(this AclPolicy policy) =>
         policy with
         {
-            Hash = Of([policy.Name, policy.Description, policy.Rules, .. policy.Datacenters ?? []]),
+            Hash = Compute([policy.Name, policy.Description, policy.Rules, .. policy.Datacenters ?? []]),
         };
 
     public static AclRole Hashed(this AclRole role) =>
         role with
         {
-            Hash = Of([role.Name, role.Description, .. Ids(role.Policies), .. Identities(role)]),
+            Hash = Compute([role.Name, role.Description, .. Ids(role.Policies), .. Identities(role)]),
         };
 
     public static AclToken Hashed(this AclToken token) =>
         token with
         {
-            Hash = Of([
+            Hash = Compute([
                 token.Description,
                 token.Local ? "local" : "global",
                 .. Ids(token.Policies),
@@ -45,7 +45,7 @@ public static class AclHashes
             ),
         ];
 
-    private static byte[] Of(string[] fields)
+    private static byte[] Compute(string[] fields)
     {
         var digest = new Blake2bDigest(256);
         var hash = new byte[digest.GetDigestSize()];

@@ -37,7 +37,7 @@ internal static class InstanceListCodec
             return;
         }
 
-        var slot = SlotOf(Sent, RuntimeHelpers.GetHashCode(list));
+        var slot = GetSlot(Sent, RuntimeHelpers.GetHashCode(list));
         if (slot.TryGetTarget(out var known) && known.List == list)
         {
             writer.WriteEncoded(known.Bytes.Span);
@@ -67,7 +67,7 @@ internal static class InstanceListCodec
         var hash = new HashCode();
         hash.Add(bytes.Length);
         hash.AddBytes(bytes[..Math.Min(bytes.Length, HashedLength)]);
-        var slot = SlotOf(Received, hash.ToHashCode());
+        var slot = GetSlot(Received, hash.ToHashCode());
         if (slot.TryGetTarget(out var known) && reader.TryReadEncoded(known.Bytes.Span))
         {
             return known.List;
@@ -86,7 +86,7 @@ internal static class InstanceListCodec
     private static void WriteEach(ref MsgPackWriter writer, IReadOnlyList<CheckServiceNode>? instances) =>
         MsgPackCollections.WriteList(ref writer, instances, static (ref output, it) => it.WriteMsgPack(ref output));
 
-    private static WeakReference<EncodedList?> SlotOf(WeakReference<EncodedList?>?[] slots, int hash) =>
+    private static WeakReference<EncodedList?> GetSlot(WeakReference<EncodedList?>?[] slots, int hash) =>
         slots[(uint)hash % Slots] ??= new(null);
 
     private sealed record EncodedList(InstanceList List, ReadOnlyMemory<byte> Bytes);

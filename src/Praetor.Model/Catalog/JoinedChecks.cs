@@ -27,7 +27,7 @@ public sealed class JoinedChecks(HealthCheck[] ofNode, HealthCheck[] own) : IRea
     /// </summary>
     public static IEnumerable<HealthCheck> Decisive(IEnumerable<HealthCheck>? checks) =>
         checks is JoinedChecks joined
-            ? DecisiveOfNodes.GetValue(joined.OfNode, static all => [.. all.DistinctBy(KindOf)]).Concat(joined.Own)
+            ? DecisiveOfNodes.GetValue(joined.OfNode, static all => [.. all.DistinctBy(Classify)]).Concat(joined.Own)
             : checks ?? [];
 
     public IEnumerator<HealthCheck> GetEnumerator() => ofNode.Concat(own).GetEnumerator();
@@ -35,7 +35,7 @@ public sealed class JoinedChecks(HealthCheck[] ofNode, HealthCheck[] own) : IRea
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
     // The catalog accepts any string as a status. All unknown statuses are equivalent.
-    private static (string Status, bool IsMaintenance, bool IsOfGossip) KindOf(HealthCheck check) =>
+    private static (string Status, bool IsMaintenance, bool IsOfGossip) Classify(HealthCheck check) =>
         (
             HealthStatus.IsValid(check.Status) || check.Status == HealthStatus.Maintenance ? check.Status : "",
             HealthStatus.IsMaintenanceCheck(check.CheckID),

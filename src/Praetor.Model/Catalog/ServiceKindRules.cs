@@ -17,7 +17,7 @@ public static class ServiceKindRules
     /// the service is valid.
     /// </summary>
     /// <param name="service">The service. If it contains a sidecar definition, that is validated too.</param>
-    public static IReadOnlyList<string> FaultsOf(NodeService service) =>
+    public static IReadOnlyList<string> ListFaults(NodeService service) =>
         MultiError.First(
             KindFaults(service)
                 .Concat(SidecarFaults(service))
@@ -101,10 +101,10 @@ public static class ServiceKindRules
                 yield return $"upstreams cannot contain duplicates of {type}:{upstream.DestinationName}";
             }
 
-            if (!upstream.CentrallyConfigured && !listeners.TryAdd(ListenerOf(upstream), upstream.DestinationName))
+            if (!upstream.CentrallyConfigured && !listeners.TryAdd(FormatListener(upstream), upstream.DestinationName))
             {
                 yield return "upstreams cannot contain duplicates by local bind address and port; "
-                    + $"{GoQuote.Quote(listeners[ListenerOf(upstream)])} and {GoQuote.Quote(upstream.DestinationName)} are specified twice";
+                    + $"{GoQuote.Quote(listeners[FormatListener(upstream)])} and {GoQuote.Quote(upstream.DestinationName)} are specified twice";
             }
         }
     }
@@ -127,7 +127,7 @@ public static class ServiceKindRules
         };
 
     /// <summary>Where the proxy listens for an upstream.</summary>
-    private static string ListenerOf(Upstream upstream) =>
+    private static string FormatListener(Upstream upstream) =>
         upstream.LocalBindSocketPath.Length > 0
             ? upstream.LocalBindSocketPath
             : string.Create(

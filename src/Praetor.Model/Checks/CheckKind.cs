@@ -62,7 +62,7 @@ public static class CheckKinds
         };
 
     /// <summary>The kind's name in <c>Type</c> of a check.</summary>
-    public static string NameOf(CheckKind kind) =>
+    public static string GetName(CheckKind kind) =>
         kind switch
         {
             CheckKind.Ttl => "ttl",

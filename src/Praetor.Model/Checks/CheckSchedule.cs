@@ -61,7 +61,7 @@ public sealed class CheckSchedule(Random random)
     {
         if (_checks.Remove(id, out var check))
         {
-            DeadlinesOf(check).Remove(check);
+            ChooseDeadlines(check).Remove(check);
         }
     }
 
@@ -128,15 +128,15 @@ public sealed class CheckSchedule(Random random)
         return check.LastOutput.Length == 0 ? "TTL expired" : check.LastOutput;
     }
 
-    private SortedSet<Scheduled> DeadlinesOf(Scheduled check) => check.Kind == CheckKind.Ttl ? _expiries : _runs;
+    private SortedSet<Scheduled> ChooseDeadlines(Scheduled check) => check.Kind == CheckKind.Ttl ? _expiries : _runs;
 
     private void Arm(Scheduled check, TimeSpan due)
     {
         // Remove the check first, because the set is sorted by the fields that change here.
-        DeadlinesOf(check).Remove(check);
+        ChooseDeadlines(check).Remove(check);
         check.Due = due;
         check.Armed = ++_armed;
-        DeadlinesOf(check).Add(check);
+        ChooseDeadlines(check).Add(check);
     }
 
     private static Scheduled? Take(SortedSet<Scheduled> deadlines, TimeSpan now)

@@ -66,7 +66,7 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     /// Returns a copy with the status of the stored config entry, or with an empty status if none is stored. A config
     /// entry of a kind without a status is returned unchanged.
     /// </summary>
-    public ConfigEntry WithStatusOf(ConfigEntry? stored)
+    public ConfigEntry WithStatusFrom(ConfigEntry? stored)
     {
         if (!(stored ?? this).Content.Has("Status"u8))
         {

@@ -41,7 +41,7 @@ internal static class ConfigEntryCodecs
         return new(
             (ref writer, reply) =>
             {
-                writer.WriteRawHeader(checked((int)content.LengthOf(reply)));
+                writer.WriteRawHeader(checked((int)content.MeasureLength(reply)));
                 content.Write(ref writer, reply);
             },
             read

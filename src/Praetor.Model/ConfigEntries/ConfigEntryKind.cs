@@ -63,15 +63,15 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
     public override string? Validate(ConfigEntry entry) => entry.As<T>().Fault();
 
     public override bool HasUnknownFields(ConfigEntry entry) =>
-        !UntypedEntryJson.IsEmpty(new MsgPackReader(UnknownFieldsOf(entry).Encoded));
+        !UntypedEntryJson.IsEmpty(new MsgPackReader(ExtractUnknownFields(entry).Encoded));
 
-    private static EncodedRecord UnknownFieldsOf(ConfigEntry entry) =>
+    private static EncodedRecord ExtractUnknownFields(ConfigEntry entry) =>
         entry.Content.Without(EncodedRecord.From(entry.As<T>()));
 
     public override void WriteJson(Utf8JsonWriter writer, ConfigEntry entry)
     {
         var record = entry.As<T>();
-        var others = UnknownFieldsOf(entry);
+        var others = ExtractUnknownFields(entry);
         if (others == EncodedRecord.Empty)
         {
             record.WriteJson(writer);

@@ -18,7 +18,7 @@ public static class ConfigEntryText
     {
         (kind, fault) = text switch
         {
-            NullNode or ObjectNode => KindOf(text as ObjectNode ?? ObjectNode.Empty),
+            NullNode or ObjectNode => ReadKind(text as ObjectNode ?? ObjectNode.Empty),
             _ => (null, $"'' expected a map, got '{text.GoKind}'"),
         };
         return kind is not null;
@@ -75,7 +75,7 @@ public static class ConfigEntryText
         return null;
     }
 
-    private static (string? Kind, string? Fault) KindOf(ObjectNode text) =>
+    private static (string? Kind, string? Fault) ReadKind(ObjectNode text) =>
         text.Entries.LastOrDefault(IsKind)?.Value switch
         {
             null => (null, "Payload does not contain a kind/Kind key at the top level"),

@@ -30,18 +30,18 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
 
     /// <summary>Returns a copy in which each sameness group is replaced by its peers.</summary>
     /// <param name="groupOf">Finds a group by its name; null if there is none.</param>
-    public ExportedServices WithPeersOf(Func<string, SamenessGroup?> groupOf)
+    public ExportedServices WithGroupsExpanded(Func<string, SamenessGroup?> groupOf)
     {
         return !SamenessGroups().Any()
             ? this
             : this with
             {
                 Services = Services
-                    ?.Select(it => it with { Consumers = [.. (it.Consumers ?? []).SelectMany(PeersOf).Distinct()] })
+                    ?.Select(it => it with { Consumers = [.. (it.Consumers ?? []).SelectMany(ExpandGroup).Distinct()] })
                     .ToList(),
             };
 
-        IEnumerable<ServiceConsumer> PeersOf(ServiceConsumer consumer) =>
+        IEnumerable<ServiceConsumer> ExpandGroup(ServiceConsumer consumer) =>
             consumer.SamenessGroup.Length == 0
                 ? [consumer]
                 : (groupOf(consumer.SamenessGroup)?.Clusters() ?? [])

@@ -76,7 +76,7 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
         {
             Kind = ConfigEntryKinds.ProxyDefaults,
             Name = Name.Length == 0 ? Global : Name,
-            Protocol = ProxyProtocol.TextOf(ProxySettings.Find(Config, "protocol")),
+            Protocol = ProxyProtocol.ConvertToText(ProxySettings.Find(Config, "protocol")),
         };
 
     /// <inheritdoc/>

@@ -28,7 +28,7 @@ public static class ProxyProtocol
             IReadOnlyDictionary<string, object?> => Unconvertible("map[string]interface {}", value),
             _ => null,
         };
-        written = entry with { Content = entry.Content.With("Protocol"u8, TextOf(value)) };
+        written = entry with { Content = entry.Content.With("Protocol"u8, ConvertToText(value)) };
         return fault is null;
     }
 
@@ -51,7 +51,7 @@ public static class ProxyProtocol
     /// <summary>
     /// The protocol that a value of <c>Config.protocol</c> stands for. It is empty for a list or a map.
     /// </summary>
-    internal static string TextOf(object? value) =>
+    internal static string ConvertToText(object? value) =>
         value switch
         {
             null or IReadOnlyList<object?> or IReadOnlyDictionary<string, object?> => "",

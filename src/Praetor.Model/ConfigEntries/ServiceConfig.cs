@@ -36,7 +36,7 @@ public sealed partial record ServiceConfigRequest : QueryOptions, IServerRequest
             Name = proxy.DestinationServiceName.Length > 0 ? proxy.DestinationServiceName : service,
             MeshGateway = proxy.MeshGateway,
             Mode = proxy.Mode,
-            UpstreamServiceNames = proxy.Upstreams?.Where(IsService).Select(NameOf).ToArray() is { Length: > 0 } names
+            UpstreamServiceNames = proxy.Upstreams?.Where(IsService).Select(ToName).ToArray() is { Length: > 0 } names
                 ? names
                 : null,
         };
@@ -44,7 +44,7 @@ public sealed partial record ServiceConfigRequest : QueryOptions, IServerRequest
     /// <summary>Whether an upstream is a service. Config entries do not apply to prepared queries.</summary>
     public static bool IsService(Upstream upstream) => upstream.DestinationType is "" or "service";
 
-    public static PeeredServiceName NameOf(Upstream upstream) =>
+    public static PeeredServiceName ToName(Upstream upstream) =>
         new()
         {
             ServiceName = new ServiceName { Name = upstream.DestinationName },

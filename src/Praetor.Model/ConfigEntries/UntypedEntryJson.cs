@@ -46,7 +46,7 @@ internal static class UntypedEntryJson
     {
         for (var pairs = reader.EnterMap(); pairs > 0; pairs--)
         {
-            var name = NameOf(ref reader);
+            var name = ReadName(ref reader);
             if (!isWanted(name) || IsEmpty(reader))
             {
                 reader.Skip();
@@ -63,7 +63,7 @@ internal static class UntypedEntryJson
     /// <summary>
     /// Reads a map key. A few of Consul's maps are keyed by a service name, which is a record with one field.
     /// </summary>
-    private static string NameOf(ref MsgPackReader reader)
+    private static string ReadName(ref MsgPackReader reader)
     {
         if (reader.NextKind == MsgPackKind.Raw)
         {

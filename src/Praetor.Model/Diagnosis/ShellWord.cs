@@ -10,7 +10,7 @@ public static class ShellWord
     /// Returns all positional arguments of a command. Quotes do not keep a command from reading a name such as
     /// <c>-http-addr=HOST</c> as a flag, so <c>--</c> comes first if any name begins with a hyphen.
     /// </summary>
-    public static string OfArguments(params string[] names) =>
+    public static string QuoteArguments(params string[] names) =>
         (names.Any(static it => it.StartsWith('-')) ? "-- " : "") + string.Join(' ', names.Select(Quote));
 
     /// <summary>

@@ -86,11 +86,11 @@ public sealed class EncodedRecord : IRaftIndexed
     {
         var extent = new MsgPackExtent();
         extent.Measure(_encoded, int.MaxValue);
-        var byRecords = (3L * _encoded.Length) + (HeapSize.OfObject(fields: 8) * StoredValues.RecordsIn(_encoded));
+        var byRecords = (3L * _encoded.Length) + (HeapSize.EstimateObject(fields: 8) * StoredValues.RecordsIn(_encoded));
 
         // A small map looks like a record, but each of its keys and values is an object.
         var byValues = _encoded.Length + (extent.Decoded with { Records = 0 }).Bytes;
-        return HeapSize.OfBytes(Math.Max(byRecords, byValues));
+        return HeapSize.EstimateBytes(Math.Max(byRecords, byValues));
     }
 
     /// <summary>Whether the record has the field, and it is not nil.</summary>

@@ -16,7 +16,7 @@ public sealed class StoredMessage<T>(T message)
 
     /// <summary>Reads a field without the cost of a copy.</summary>
     /// <param name="read">Must neither change the message nor keep a part of it.</param>
-    public string TextOf(Func<T, string> read) => read(_message);
+    public string ReadText(Func<T, string> read) => read(_message);
 
     /// <summary>
     /// The message's bytes: its fields in the order of their numbers, then those that this version does not know.

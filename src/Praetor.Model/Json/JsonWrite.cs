@@ -36,7 +36,7 @@ public static class JsonWrite
     /// </exception>
     public static void Real(Utf8JsonWriter writer, double value)
     {
-        var text = JsonNumber.TextOf(value);
+        var text = JsonNumber.Format(value);
         if (writer.Options.Indented)
         {
             // The writer does not put a raw value in a list on its own line. A JsonElement gets a line and keeps its

@@ -22,7 +22,7 @@ public sealed record JoinToken
     /// <summary>The secret of an ACL token that has no permissions, and expires.</summary>
     public required string Secret { get; init; }
 
-    /// <summary>From <see cref="PinOf"/>.</summary>
+    /// <summary>From <see cref="ComputePin"/>.</summary>
     public required string Pin { get; init; }
 
     /// <summary>The addresses of the server ports when the token was made.</summary>
@@ -34,7 +34,7 @@ public sealed record JoinToken
     /// <summary>
     /// Hashes the whole PEM text of the CA certificates, so that an attacker cannot add a certificate.
     /// </summary>
-    public static string PinOf(string caCertificates) =>
+    public static string ComputePin(string caCertificates) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(caCertificates)));
 
     /// <summary>Returns null if the text is not a complete join token.</summary>

@@ -31,7 +31,7 @@ public static class MachineTokens
     /// <param name="isServer">Whether the token admits servers instead of client agents.</param>
     /// <param name="lifetime">The time after which the token expires.</param>
     /// <param name="count">How many machines the token admits; null for the default of the role.</param>
-    public static AclToken OfJoin(string secret, bool isServer, GoDuration lifetime, int? count = null) =>
+    public static AclToken CreateJoinToken(string secret, bool isServer, GoDuration lifetime, int? count = null) =>
         new()
         {
             AccessorID = AccessorOfJoin(secret, isServer),
@@ -47,13 +47,13 @@ public static class MachineTokens
     /// <summary>
     /// How many machines a stored join token admits: the last word of its description, or else the default of the role.
     /// </summary>
-    public static int CountOf(AclToken join, bool isServer) =>
+    public static int ReadCount(AclToken join, bool isServer) =>
         int.TryParse(join.Description.Split(' ')[^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? Math.Min(count, CountMax)
             : DefaultCount(isServer);
 
     /// <summary>The agent token of a machine, still without a secret.</summary>
-    public static AclToken OfMachine(AclNodeIdentity identity, string description) =>
+    public static AclToken CreateAgentToken(AclNodeIdentity identity, string description) =>
         new()
         {
             AccessorID = AccessorOfMachine(identity.NodeName),

@@ -17,7 +17,7 @@ public static class MemberVersion
     /// </summary>
     public static Version? Parse(IReadOnlyDictionary<string, string> tags)
     {
-        var build = TextOf(tags).AsSpan();
+        var build = ReadText(tags).AsSpan();
         var end = build.IndexOfAnyExcept(VersionCharacters);
         return Version.TryParse(end < 0 ? build : build[..end], out var version) ? version : null;
     }
@@ -26,13 +26,13 @@ public static class MemberVersion
     /// The tag <c>build</c> without the colon and what follows it (the revision, or our own version), as in
     /// "1.16.4+ent".
     /// </summary>
-    public static string TextOf(IReadOnlyDictionary<string, string> tags) =>
+    public static string ReadText(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Split(':')[0];
 
     /// <summary>
     /// Returns the highest cluster version that a member supports. See <see cref="Release.BuildTag"/>.
     /// </summary>
-    public static int ClusterVersionOf(IReadOnlyDictionary<string, string> tags)
+    public static int ReadClusterVersion(IReadOnlyDictionary<string, string> tags)
     {
         if (!IsPraetor(tags))
         {
@@ -60,7 +60,7 @@ public static class MemberVersion
 
     /// <summary>Names a member's product and release, as in <c>praetor-1.0.0</c> or <c>consul-1.16.4</c>.</summary>
     public static string Describe(IReadOnlyDictionary<string, string> tags) =>
-        IsPraetor(tags) ? tags["build"].Split(':')[^1] : $"consul-{TextOf(tags)}";
+        IsPraetor(tags) ? tags["build"].Split(':')[^1] : $"consul-{ReadText(tags)}";
 
     public static bool IsPraetor(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Contains(Release.RevisionPrefix, StringComparison.Ordinal);

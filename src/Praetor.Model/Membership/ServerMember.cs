@@ -100,7 +100,7 @@ public sealed record ServerMember
             Expect = int.TryParse(Tag("expect"), CultureInfo.InvariantCulture, out var expect) ? expect : 0,
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = MemberVersion.IsPraetor(tags),
-            ClusterVersion = MemberVersion.ClusterVersionOf(tags),
+            ClusterVersion = MemberVersion.ReadClusterVersion(tags),
             RaftClusterId = MemberVersion.FindRaftClusterId(tags),
             Version = MemberVersion.Parse(tags),
             KnowsFederationStates = Tag("ft_fs") == True,

@@ -86,7 +86,7 @@ public sealed partial record IntentionQueryMatch
     /// Sets the namespace, as Consul's agents do. Without it, a Consul 1.7 server finds no intentions, not even those
     /// that deny.
     /// </summary>
-    public static IntentionQueryMatch OfDestination(string service) =>
+    public static IntentionQueryMatch ForDestination(string service) =>
         new() { Type = ByDestination, Entries = [new() { Namespace = Intention.DefaultNamespace, Name = service }] };
 }
 

@@ -26,7 +26,7 @@ public sealed partial record AutopilotReport
     public IReadOnlyList<string>? Voters { get; init; }
 
     /// <summary>Converts the RPC reply to the format of the HTTP API.</summary>
-    public static AutopilotReport Of(AutopilotState state) =>
+    public static AutopilotReport FromState(AutopilotState state) =>
         new()
         {
             Healthy = state.Healthy,
@@ -35,7 +35,7 @@ public sealed partial record AutopilotReport
             Servers = new SortedList<string, AutopilotServerReport>(
                 (state.Servers ?? new SortedList<string, AutopilotServerState>()).ToDictionary(
                     static it => it.Key,
-                    static it => AutopilotServerReport.Of(it.Value)
+                    static it => AutopilotServerReport.FromState(it.Value)
                 ),
                 StringComparer.Ordinal
             ),
@@ -95,7 +95,7 @@ public sealed partial record AutopilotServerReport
     /// <summary>The intended role of the server, which is <c>voter</c> or <c>read-replica</c>.</summary>
     public string NodeType { get; init; } = "";
 
-    internal static AutopilotServerReport Of(AutopilotServerState state) =>
+    internal static AutopilotServerReport FromState(AutopilotServerState state) =>
         new()
         {
             ID = state.Server.ID,

@@ -79,7 +79,7 @@ public enum MessageType : byte
 public static class MessageTypes
 {
     /// <summary>The name of a type of snapshot records; its number if it is not known.</summary>
-    public static string NameOf(MessageType type) =>
+    public static string GetName(MessageType type) =>
         type switch
         {
             MessageType.Kvs => "KVS",

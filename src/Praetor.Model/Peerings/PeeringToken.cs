@@ -38,7 +38,7 @@ public sealed partial record PeeringToken
     public PeeringTokenRemote Remote { get; init; } = PeeringTokenRemote.Empty;
 
     /// <summary>The <see cref="ServerName"/> of a datacenter.</summary>
-    public static string ServerNameOf(string datacenter, string trustDomain) =>
+    public static string FormatServerName(string datacenter, string trustDomain) =>
         $"server.{datacenter}.peering.{trustDomain}";
 
     /// <summary>Decodes a token, or returns Consul's error. <see cref="Fault"/> says whether it can be used.</summary>

@@ -42,7 +42,7 @@ public static class AccessLogJson
 
     /// <summary>Builds the access log's configuration. Returns null if access logs are disabled.</summary>
     /// <exception cref="JsonException">The format is not a JSON object.</exception>
-    public static JsonObject? Of(AccessLogsConfig? logs)
+    public static JsonObject? Build(AccessLogsConfig? logs)
     {
         if (logs is not { Enabled: true })
         {
@@ -55,11 +55,11 @@ public static class AccessLogJson
             "stderr" => new JsonObject { ["@type"] = TypePrefix + "stream.v3.StderrAccessLog" },
             _ => new JsonObject { ["@type"] = TypePrefix + "stream.v3.StdoutAccessLog" },
         };
-        sink["logFormat"] = FormatOf(logs);
+        sink["logFormat"] = BuildFormat(logs);
         return new JsonObject { ["name"] = "Consul Listener Filter Log", ["typedConfig"] = sink };
     }
 
-    private static JsonObject FormatOf(AccessLogsConfig logs)
+    private static JsonObject BuildFormat(AccessLogsConfig logs)
     {
         if (logs is { TextFormat.Length: > 0, JsonFormat.Length: 0 })
         {

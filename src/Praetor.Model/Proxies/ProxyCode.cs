@@ -42,7 +42,7 @@ public static class ProxyCode
     /// A log format can contain any text, so a log path could be used to write a script or a crontab.
     /// </summary>
     private static IEnumerable<string> In(AccessLogsConfig logs) =>
-        logs.Path.Length > 0 ? [TextOf("AccessLogs.Path", logs.Path)] : [];
+        logs.Path.Length > 0 ? [EncodeSetting("AccessLogs.Path", logs.Path)] : [];
 
     private static IEnumerable<string> In(
         IReadOnlyList<EnvoyExtension>? extensions,
@@ -50,12 +50,12 @@ public static class ProxyCode
     ) =>
         (extensions ?? [])
             .Where(static it => NameCase.Lower(it.Name) is EnvoyExtensionRules.Lua or EnvoyExtensionRules.Wasm)
-            .Select(static it => TextOf(it.Name, it.Arguments))
+            .Select(static it => EncodeSetting(it.Name, it.Arguments))
             .Concat(
                 from config in configs
                 from pair in config ?? WireMap<object?>.Empty
                 where pair.Value is not (null or "") && IsEscapeHatch(pair.Key)
-                select TextOf(pair.Key, pair.Value)
+                select EncodeSetting(pair.Key, pair.Value)
             );
 
     /// <summary>Consul's agents find keys by Unicode's case folding, in which the long s (U+017F) is an s.</summary>
@@ -64,7 +64,7 @@ public static class ProxyCode
         && folded.Contains("envoy", StringComparison.Ordinal)
         && folded.Contains("json", StringComparison.Ordinal);
 
-    private static string TextOf(string key, object? value)
+    private static string EncodeSetting(string key, object? value)
     {
         var encoded = new ArrayBufferWriter<byte>();
         var writer = new MsgPackWriter(encoded);

@@ -25,7 +25,7 @@ public static class TelemetrySocket
         Keys.Select(textOf).FirstOrDefault(static it => it.Length > 0);
 
     /// <summary>The name is a hash of namespace and ID, because the path of a socket must be short.</summary>
-    public static string PathOf(string directory, string proxyId)
+    public static string BuildPath(string directory, string proxyId)
     {
 #pragma warning disable CA5350 // Consul's name for the file, which protects nothing.
         var hash = SHA1.HashData(Encoding.UTF8.GetBytes($"default_{proxyId}"));

@@ -13,13 +13,13 @@ public static class UserJson
 
     /// <exception cref="JsonException">The text is not exactly one object.</exception>
     public static JsonObject ParseObject(string json) =>
-        ObjectsOf(json) is [var only] ? only : throw new JsonException("expected one JSON object");
+        ParseObjects(json) is [var only] ? only : throw new JsonException("expected one JSON object");
 
     /// <summary>
     /// Parses comma-separated objects without enclosing brackets. An empty string gives an empty list.
     /// </summary>
     /// <exception cref="JsonException">The text is not such a list.</exception>
-    public static List<JsonObject> ObjectsOf(string json)
+    public static List<JsonObject> ParseObjects(string json)
     {
         try
         {

@@ -56,7 +56,7 @@ public static class IdentityFile
         {
             // Anyone can encrypt to the public key, but only a server can put the CA's private key into the plaintext.
             var claimed = WireRecords.Decode<ClusterIdentity>(plaintext);
-            if (RecoveryKey.FingerprintOf(claimed.CAKey) != key.CAFingerprint)
+            if (RecoveryKey.ComputeFingerprint(claimed.CAKey) != key.CAFingerprint)
             {
                 return IdentityOutcome.Forged;
             }

@@ -6,7 +6,7 @@ namespace Praetor.Model.Recovery;
 
 /// <summary>The operator's secret, which opens the <see cref="IdentityFile"/> of a backup.</summary>
 /// <param name="privateKey">An X25519 key, which is any <see cref="PrivateKeyBytes"/> random bytes.</param>
-/// <param name="caFingerprint">From <see cref="FingerprintOf"/>.</param>
+/// <param name="caFingerprint">From <see cref="ComputeFingerprint"/>.</param>
 public sealed class RecoveryKey(byte[] privateKey, string caFingerprint)
 {
     public const string Prefix = "praetor-recovery1-";
@@ -30,7 +30,7 @@ public sealed class RecoveryKey(byte[] privateKey, string caFingerprint)
             ? new RecoveryKey(Convert.FromHexString(key), fingerprint)
             : null;
 
-    public static string PublicKeyOf(byte[] privateKey) => Convert.ToHexStringLower(Hpke.GetPublicKey(privateKey));
+    public static string DerivePublicKey(byte[] privateKey) => Convert.ToHexStringLower(Hpke.GetPublicKey(privateKey));
 
     public static bool IsPublicKey(string text) =>
         IsHex(text, Hpke.KeyBytes) && Hpke.IsPublicKey(Convert.FromHexString(text));
@@ -39,7 +39,7 @@ public sealed class RecoveryKey(byte[] privateKey, string caFingerprint)
     /// Hashes the PEM text of the servers' private CA key. A hash of the certificate would not authenticate an identity
     /// file, because anyone can copy the certificate into a forged file.
     /// </summary>
-    public static string FingerprintOf(string caKey)
+    public static string ComputeFingerprint(string caKey)
     {
         var text = Prefix + string.Concat(caKey.Where(static it => !char.IsWhiteSpace(it)));
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, FingerprintBytes);

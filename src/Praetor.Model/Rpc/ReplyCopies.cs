@@ -13,7 +13,7 @@ public static class ReplyCopies
     public static void Add(object reply, long bytes) => Bytes.TryAdd(reply, new(bytes));
 
     /// <summary>Returns the size of a tracked reply, and zero for any other reply.</summary>
-    public static long BytesOf(object? reply) =>
+    public static long GetBytes(object? reply) =>
         reply is not null && Bytes.TryGetValue(reply, out var bytes) ? bytes.Length : 0;
 
     /// <summary>

@@ -60,7 +60,7 @@ public abstract class RpcMethod
     public abstract object? TryDecodeRequest(ReadOnlySpan<byte> bytes);
 
     /// <summary>About how much memory a reply of this method refers to. Takes as long as encoding it.</summary>
-    public abstract long MemoryOf(object reply);
+    public abstract long EstimateMemory(object reply);
 
     /// <inheritdoc/>
     public override string ToString() => Name;
@@ -98,7 +98,7 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     public override TResult Accept<TResult>(IRpcMethodVisitor<TResult> visitor) => visitor.Visit(this);
 
     /// <inheritdoc/>
-    public override long MemoryOf(object reply)
+    public override long EstimateMemory(object reply)
     {
         // Counting encoded pieces would underestimate these replies. A short tag would count as only 20 of its 32
         // bytes, and instances with checks are written as one piece.
@@ -115,7 +115,7 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
         }
 
         var counter = ReplyCodec.Count((TReply)reply);
-        return new DecodedSize(counter.Pieces, Records: 0).OfReply(counter.Count);
+        return new DecodedSize(counter.Pieces, Records: 0).EstimateReplyBytes(counter.Count);
     }
 
     /// <summary>Appends the encoded request.</summary>

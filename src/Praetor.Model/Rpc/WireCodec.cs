@@ -12,7 +12,7 @@ public sealed class WireCodec<T>(MsgPackWrite<T> write, MsgPackRead<T> read)
     public void Write(ref MsgPackWriter writer, T value) => write(ref writer, value);
 
     /// <summary>How many bytes the value has when it is written.</summary>
-    public long LengthOf(T value) => Count(value).Count;
+    public long MeasureLength(T value) => Count(value).Count;
 
     internal ByteCounter Count(T value)
     {

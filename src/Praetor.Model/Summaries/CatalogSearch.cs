@@ -19,11 +19,11 @@ internal sealed class CatalogSearch(string search)
     ];
 
     public bool Matches(Node node) =>
-        _words.Length == 0 || AreIn(new[] { node.Name, node.Address }.Concat(PairsOf(node.Meta)));
+        _words.Length == 0 || AreIn(new[] { node.Name, node.Address }.Concat(FormatPairs(node.Meta)));
 
     public bool MatchesAny(IReadOnlyList<CheckServiceNode> instances) => _words.Length == 0 || instances.Any(Matches);
 
-    public static IEnumerable<string> PairsOf(IEnumerable<KeyValuePair<string, string>>? meta) =>
+    public static IEnumerable<string> FormatPairs(IEnumerable<KeyValuePair<string, string>>? meta) =>
         (meta ?? []).Select(static pair => $"{pair.Key}={pair.Value}");
 
     private bool Matches(CheckServiceNode instance)
@@ -32,7 +32,7 @@ internal sealed class CatalogSearch(string search)
         var (host, port) = InstanceAddress.Get(instance, isRemote: false);
         var address = HostPort.Join(host, port);
         return AreIn(
-            new[] { service.Service, service.ID, address }.Concat(service.Tags ?? []).Concat(PairsOf(service.Meta))
+            new[] { service.Service, service.ID, address }.Concat(service.Tags ?? []).Concat(FormatPairs(service.Meta))
         );
     }
 

@@ -20,7 +20,7 @@ internal static class Damage
     /// The check that explains why a node or an instance does not pass; null if it does. Maintenance comes first,
     /// because failures are expected during it. Then comes a failed agent, whose other checks are out of date.
     /// </summary>
-    public static HealthCheck? CauseOf(IEnumerable<HealthCheck>? checks) =>
+    public static HealthCheck? FindCause(IEnumerable<HealthCheck>? checks) =>
         JoinedChecks
             .Decisive(checks)
             .Where(static check => check.Status != HealthStatus.Passing)
@@ -51,7 +51,7 @@ internal static class Damage
     /// <summary>
     /// A service is critical only if it is down: an instance has failed, and DNS has none left to return.
     /// </summary>
-    public static Severity OfService(StateCounts instances) =>
+    public static Severity RateService(StateCounts instances) =>
         instances switch
         {
             { Critical: > 0, Passing: 0, Warning: 0 } => Severity.Critical,

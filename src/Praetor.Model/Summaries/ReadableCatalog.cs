@@ -34,16 +34,16 @@ public sealed class ReadableCatalog(
             : $"A summary has 0 to {RowsMax} services and nodes, and a search of at most {SearchLengthMax} characters";
 
     /// <summary>Builds the catalog from the node dump of a Consul server, which cannot compute summaries.</summary>
-    public static ReadableCatalog Of(IReadOnlyList<NodeDump> dumps)
+    public static ReadableCatalog FromNodeDumps(IReadOnlyList<NodeDump> dumps)
     {
         var byName = dumps.ToLookup(static dump => dump.Node, StringComparer.Ordinal);
         return new ReadableCatalog(
             dumps
-                .SelectMany(InstancesOf)
+                .SelectMany(ListInstances)
                 .GroupBy(static it => NameCase.Lower(it.Service?.Service ?? ""), StringComparer.Ordinal)
                 .OrderBy(static group => group.Key, StringComparer.Ordinal)
                 .Select(static group => group.ToList()),
-            [.. dumps.Select(NodeOf)],
+            [.. dumps.Select(ToNode)],
             dumps.SelectMany(static dump => dump.Checks ?? []).Where(static it => it.Status != HealthStatus.Passing),
             node => byName[node.Name].First()
         );
@@ -53,18 +53,18 @@ public sealed class ReadableCatalog(
     {
         var search = new CatalogSearch(request.Search);
         var rows = services
-            .Select(static it => (Instances: it, Row: it is InstanceList ? Rows.GetValue(it, RowOf) : RowOf(it)))
+            .Select(static it => (Instances: it, Row: it is InstanceList ? Rows.GetValue(it, BuildRow) : BuildRow(it)))
             .ToList();
         var counted = rows.Select(static it => it.Row).Where(static it => it.SidecarOf.Length == 0).ToList();
         var ranked = RankedNodes();
         return new CatalogSummary
         {
-            ServiceCounts = Damage.Count(counted.Select(static it => Damage.OfService(it.Instances))),
+            ServiceCounts = Damage.Count(counted.Select(static it => Damage.RateService(it.Instances))),
             InstanceCounts = Sum(counted.ConvertAll(static it => it.Instances)),
             NodeCounts = Damage.Count(ranked.Select(static it => it.Severity)),
             Services =
             [
-                .. rows.OrderBy(static it => Damage.OfService(it.Row.Instances))
+                .. rows.OrderBy(static it => Damage.RateService(it.Row.Instances))
                     .ThenByDescending(static it => Damage.FailedShare(it.Row.Instances))
                     .Where(it => search.MatchesAny(it.Instances))
                     .Take(request.Services)
@@ -72,7 +72,7 @@ public sealed class ReadableCatalog(
             ],
             Nodes =
             [
-                .. ranked.Where(it => search.Matches(it.Node)).Take(request.Nodes).Select(it => RowOf(dumpOf(it.Node))),
+                .. ranked.Where(it => search.Matches(it.Node)).Take(request.Nodes).Select(it => BuildRow(dumpOf(it.Node))),
             ],
         };
     }
@@ -85,14 +85,14 @@ public sealed class ReadableCatalog(
         return
         [
             .. isDamaged[true]
-                .Select(node => (node, Severity: Damage.GetSeverity(OwnCauseOf(byNode[NameCase.Lower(node.Name)]))))
+                .Select(node => (node, Severity: Damage.GetSeverity(FindOwnCause(byNode[NameCase.Lower(node.Name)]))))
                 .OrderBy(static it => it.Severity),
             .. isDamaged[false].Select(static node => (node, Severity.Passing)),
         ];
     }
 
-    private static HealthCheck? OwnCauseOf(IEnumerable<HealthCheck>? checks) =>
-        Damage.CauseOf(checks?.Where(static check => check.ServiceID.Length == 0));
+    private static HealthCheck? FindOwnCause(IEnumerable<HealthCheck>? checks) =>
+        Damage.FindCause(checks?.Where(static check => check.ServiceID.Length == 0));
 
     private static StateCounts Sum(List<StateCounts> all) =>
         new()
@@ -103,9 +103,9 @@ public sealed class ReadableCatalog(
             Passing = all.Sum(static it => it.Passing),
         };
 
-    private static ServiceRow RowOf(IReadOnlyList<CheckServiceNode> instances)
+    private static ServiceRow BuildRow(IReadOnlyList<CheckServiceNode> instances)
     {
-        var causes = instances.Select(static it => Damage.CauseOf(it.Checks)).ToList();
+        var causes = instances.Select(static it => Damage.FindCause(it.Checks)).ToList();
         var all = instances.Select(static it => it.Service ?? NodeService.Empty).ToList();
         var common = all[0]
             .Meta?.Where(pair => all.TrueForAll(it => it.Meta?.GetValueOrDefault(pair.Key) == pair.Value));
@@ -120,7 +120,7 @@ public sealed class ReadableCatalog(
             Tags = Some(all.SelectMany(static it => it.Tags ?? [])),
             Kinds = Some(all.Select(static it => it.Kind)),
             Sources = Some(all.Select(static it => it.Meta?.GetValueOrDefault("external-source") ?? "")),
-            Meta = Some(CatalogSearch.PairsOf(common)),
+            Meta = Some(CatalogSearch.FormatPairs(common)),
         };
 
         static List<string> Some(IEnumerable<string> values) =>
@@ -132,7 +132,7 @@ public sealed class ReadableCatalog(
             ];
     }
 
-    private static NodeRow RowOf(NodeDump node) =>
+    private static NodeRow BuildRow(NodeDump node) =>
         new()
         {
             Name = node.Node,
@@ -141,16 +141,16 @@ public sealed class ReadableCatalog(
             HasAgent = (node.Checks ?? []).Any(static check => check.CheckID == Damage.SerfHealth),
             ServerPort = node.Services?.FirstOrDefault(static service => service.ID == "consul")?.Port ?? 0,
             Instances = Damage.Count(
-                InstancesOf(node).Select(static it => Damage.GetSeverity(Damage.CauseOf(it.Checks)))
+                ListInstances(node).Select(static it => Damage.GetSeverity(Damage.FindCause(it.Checks)))
             ),
-            Cause = Shortened(OwnCauseOf(node.Checks)),
+            Cause = Shortened(FindOwnCause(node.Checks)),
         };
 
     /// <summary>Returns a node's instances, each with only the checks that determine its state.</summary>
-    private static IEnumerable<CheckServiceNode> InstancesOf(NodeDump dump)
+    private static IEnumerable<CheckServiceNode> ListInstances(NodeDump dump)
     {
-        var node = NodeOf(dump);
-        HealthCheck[] ofNode = OwnCauseOf(dump.Checks) is { } cause ? [cause] : [];
+        var node = ToNode(dump);
+        HealthCheck[] ofNode = FindOwnCause(dump.Checks) is { } cause ? [cause] : [];
         var own = (dump.Checks ?? [])
             .Where(static check => check.Status != HealthStatus.Passing)
             .ToLookup(static check => NameCase.Lower(check.ServiceID), StringComparer.Ordinal);
@@ -162,7 +162,7 @@ public sealed class ReadableCatalog(
         });
     }
 
-    private static Node NodeOf(NodeDump dump) =>
+    private static Node ToNode(NodeDump dump) =>
         new()
         {
             Name = dump.Node,

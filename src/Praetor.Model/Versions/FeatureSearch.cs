@@ -63,14 +63,14 @@ public static class FeatureSearch
             }
         }
 
-        Search(PartsOf(record), ref found);
+        Search(GetParts(record), ref found);
     }
 
     /// <summary>
     /// Returns the nested record, or the list of records, that can use a feature. <c>ClusterFeaturesTests</c> fails if
     /// a path to a declared field is missing here.
     /// </summary>
-    private static object? PartsOf(object record) =>
+    private static object? GetParts(object record) =>
         record switch
         {
             // KV writes are the most frequent commands, so they skip the remaining cases.

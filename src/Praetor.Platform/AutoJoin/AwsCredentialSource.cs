@@ -64,7 +64,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
             // The SDK has no common type for its failures, and none of them may crash the agent.
-            throw new AutoJoinException($"no AWS credentials: {ReasonOf(failure, "STS")}");
+            throw new AutoJoinException($"no AWS credentials: {DescribeReason(failure, "STS")}");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -74,7 +74,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
 
     /// <summary>Describes a failure of the SDK without a secret.</summary>
     /// <param name="service">The AWS service that the SDK called.</param>
-    public static string ReasonOf(Exception failure, string service) =>
+    public static string DescribeReason(Exception failure, string service) =>
         failure.GetBaseException() switch
         {
             // The file has changed since the SDK first read it. The SDK quotes the line, which may have a secret.

@@ -18,7 +18,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
 
     public async Task<IReadOnlyList<string>> FindAsync(JoinQuery query, CancellationToken cancellationToken)
     {
-        var addressOf = AddressOf(query.Value("addr_type"));
+        var addressOf = CreateAddressReader(query.Value("addr_type"));
         var region =
             query.Value("region") is { Length: > 0 } given ? given
             : seams.Environment("AWS_REGION") is { Length: > 0 } set ? set
@@ -29,14 +29,14 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
             : await source.FindAsync(cancellationToken);
         try
         {
-            using var ec2 = new AmazonEC2Client(credentials.ForSdk(), ConfigOf(region, query.Value("endpoint")));
+            using var ec2 = new AmazonEC2Client(credentials.ForSdk(), BuildConfig(region, query.Value("endpoint")));
             return await ListAsync(ec2, query, addressOf, cancellationToken);
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or AutoJoinException))
         {
             // The SDK has no common type for its failures, and none of them may crash the agent.
             throw new AutoJoinException(
-                $"discover-aws: {CloudApi.Beginning(AwsCredentialSource.ReasonOf(failure, "EC2"))}"
+                $"discover-aws: {CloudApi.Beginning(AwsCredentialSource.DescribeReason(failure, "EC2"))}"
             );
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -81,7 +81,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         return found;
     }
 
-    private AmazonEC2Config ConfigOf(string region, string host)
+    private AmazonEC2Config BuildConfig(string region, string host)
     {
         var config = new AmazonEC2Config
         {
@@ -110,7 +110,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         return Encoding.UTF8.GetString(await api.SendAsync(request, cancellationToken));
     }
 
-    private static Func<Instance, string?> AddressOf(string type) =>
+    private static Func<Instance, string?> CreateAddressReader(string type) =>
         type switch
         {
             "" or "private_v4" => static instance => instance.PrivateIpAddress,

@@ -39,7 +39,7 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     public bool TryGetProfile(string profileName, out CredentialProfile profile)
     {
         var name = profileName.Replace(OwnKeys, "", StringComparison.Ordinal);
-        profile = new CredentialProfile(profileName, OptionsOf(name, mayBeRole: name == profileName));
+        profile = new CredentialProfile(profileName, BuildOptions(name, mayBeRole: name == profileName));
         return _names.Contains(name);
     }
 
@@ -61,7 +61,7 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     /// Returns the settings of only one credential source, because the SDK infers a profile's type from its exact set
     /// of settings.
     /// </summary>
-    private CredentialProfileOptions OptionsOf(string name, bool mayBeRole)
+    private CredentialProfileOptions BuildOptions(string name, bool mayBeRole)
     {
         if (mayBeRole && Setting("role_arn") is { } role)
         {
@@ -103,7 +103,7 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     {
         string? profile = null;
         foreach (
-            var line in LinesOf(file).Select(static it => it.Trim()).Where(static it => it is [not ('#' or ';'), ..])
+            var line in ReadLines(file).Select(static it => it.Trim()).Where(static it => it is [not ('#' or ';'), ..])
         )
         {
             if (line.StartsWith('[') && line.IndexOf(']', StringComparison.Ordinal) is > 0 and var end)
@@ -123,7 +123,7 @@ internal sealed class AwsProfiles : ICredentialProfileSource
         }
     }
 
-    private static string[] LinesOf(string file)
+    private static string[] ReadLines(string file)
     {
         try
         {

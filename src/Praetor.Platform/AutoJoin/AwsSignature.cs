@@ -21,11 +21,11 @@ internal sealed class AwsSignature(AwsCredentials credentials, string region, st
             Body = form,
             Headers = [("content-type", "application/x-www-form-urlencoded; charset=utf-8"), .. headers],
         };
-        return new WebCall(url) { Body = form, Headers = HeadersOf(unsigned, now) };
+        return new WebCall(url) { Body = form, Headers = BuildHeaders(unsigned, now) };
     }
 
     /// <summary>The headers of the request, and those that sign it. Its query must be in the canonical form.</summary>
-    public List<(string Name, string Value)> HeadersOf(WebCall request, DateTimeOffset now)
+    public List<(string Name, string Value)> BuildHeaders(WebCall request, DateTimeOffset now)
     {
         var given = request.Headers.ToDictionary();
         if (credentials.SessionToken.Length > 0)

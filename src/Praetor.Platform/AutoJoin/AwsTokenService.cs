@@ -22,7 +22,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
         CancellationToken cancellationToken
     )
     {
-        using var sts = ClientOf(new AnonymousAWSCredentials());
+        using var sts = CreateClient(new AnonymousAWSCredentials());
         var response = await sts.AssumeRoleWithWebIdentityAsync(
             new()
             {
@@ -42,7 +42,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
         CancellationToken cancellationToken
     )
     {
-        using var sts = ClientOf(caller);
+        using var sts = CreateClient(caller);
         var response = await sts.AssumeRoleAsync(
                 new()
                 {
@@ -56,7 +56,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
         return response.Credentials ?? throw new AutoJoinException("the STS response contains no credentials");
     }
 
-    private AmazonSecurityTokenServiceClient ClientOf(AWSCredentials caller)
+    private AmazonSecurityTokenServiceClient CreateClient(AWSCredentials caller)
     {
         var config = new AmazonSecurityTokenServiceConfig
         {

@@ -34,7 +34,7 @@ internal sealed class AzureInterfaces(CloudApi api, Func<JoinQuery, string, Canc
             request.Headers.Authorization = new("Bearer", token);
             var page = await api.JsonAsync(request, cancellationToken);
             found.AddRange(
-                page.ItemsAt("value").Where(it => tag.Length == 0 || it.TextAt("tags", tag) == value).Select(AddressOf)
+                page.ItemsAt("value").Where(it => tag.Length == 0 || it.TextAt("tags", tag) == value).Select(ReadAddress)
             );
             next = page.TextAt("nextLink");
         }
@@ -42,7 +42,7 @@ internal sealed class AzureInterfaces(CloudApi api, Func<JoinQuery, string, Canc
         return [.. found.Where(static address => address.Length > 0)];
     }
 
-    private static string AddressOf(JsonElement networkInterface) =>
+    private static string ReadAddress(JsonElement networkInterface) =>
         networkInterface
             .ItemsAt("properties", "ipConfigurations")
             .Select(static it => it.TextAt("properties", "privateIPAddress"))

@@ -21,7 +21,7 @@ internal sealed class AzureTokens(HttpMessageInvoker network)
         try
         {
             var scopes = new TokenRequestContext([api + "/.default"]);
-            return (await CredentialOf(query, transport).GetTokenAsync(scopes, cancellationToken)).Token;
+            return (await CreateCredential(query, transport).GetTokenAsync(scopes, cancellationToken)).Token;
         }
         catch (Exception rejection) when (rejection is AuthenticationFailedException or ArgumentException)
         {
@@ -29,7 +29,7 @@ internal sealed class AzureTokens(HttpMessageInvoker network)
         }
     }
 
-    private static TokenCredential CredentialOf(JoinQuery query, HttpPipelineTransport transport) =>
+    private static TokenCredential CreateCredential(JoinQuery query, HttpPipelineTransport transport) =>
         query.Value("secret_access_key") is { Length: > 0 } secret
             ? new ClientSecretCredential(
                 query.Required("tenant_id"),

@@ -13,7 +13,7 @@ internal sealed class GoogleInstances(CloudApi api, GoogleTokens tokens) : IJoin
     public async Task<IReadOnlyList<string>> FindAsync(JoinQuery query, CancellationToken cancellationToken)
     {
         var tag = query.Required("tag_value");
-        var zone = PatternOf(query.Value("zone_pattern"));
+        var zone = ParsePattern(query.Value("zone_pattern"));
         var token = await tokens.GetAsync(query, cancellationToken);
         var project = query.Value("project_name") is { Length: > 0 } given
             ? given
@@ -49,7 +49,7 @@ internal sealed class GoogleInstances(CloudApi api, GoogleTokens tokens) : IJoin
         where !string.IsNullOrEmpty(address)
         select address;
 
-    private static GoPattern PatternOf(string pattern) =>
+    private static GoPattern ParsePattern(string pattern) =>
         GoPattern.TryRead(pattern, out var read, out var error)
             ? read
             : throw new AutoJoinException($"discover-gce: invalid zone_pattern: {error}");

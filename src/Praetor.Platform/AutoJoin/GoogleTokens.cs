@@ -21,19 +21,19 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
     public async Task<string> GetAsync(JoinQuery query, CancellationToken cancellationToken)
     {
         using var request = query.Value("credentials_file") is { Length: > 0 } file
-            ? OfAccount(Read(file))
-            : OfMachine("instance/service-accounts/default/token");
+            ? BuildAccountRequest(Read(file))
+            : BuildMetadataRequest("instance/service-accounts/default/token");
         return (await api.JsonAsync(request, cancellationToken)).TextAt("access_token");
     }
 
     /// <summary>The project that the instance belongs to.</summary>
     public async Task<string> ProjectAsync(CancellationToken cancellationToken)
     {
-        using var request = OfMachine("project/project-id");
+        using var request = BuildMetadataRequest("project/project-id");
         return Encoding.UTF8.GetString(await api.SendAsync(request, cancellationToken));
     }
 
-    private static HttpRequestMessage OfMachine(string path)
+    private static HttpRequestMessage BuildMetadataRequest(string path)
     {
         var request = new HttpRequestMessage(HttpMethod.Get, Metadata + path);
         request.Headers.Add("Metadata-Flavor", "Google");
@@ -57,7 +57,7 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
     /// Authenticates the service account with a signed JWT:
     /// https://developers.google.com/identity/protocols/oauth2/service-account.
     /// </summary>
-    private HttpRequestMessage OfAccount(JsonElement account)
+    private HttpRequestMessage BuildAccountRequest(JsonElement account)
     {
         var address = account.TextAt("token_uri");
         var now = time.GetUtcNow().ToUnixTimeSeconds();

@@ -33,7 +33,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
 
         try
         {
-            return file.Length > 0 ? OfFile(file) : OfPod(environment);
+            return file.Length > 0 ? FromFile(file) : FromPod(environment);
         }
         catch (YamlException malformed)
         {
@@ -53,7 +53,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         }
     }
 
-    private static KubernetesAccess OfPod(Func<string, string?> environment)
+    private static KubernetesAccess FromPod(Func<string, string?> environment)
     {
         var host = environment("KUBERNETES_SERVICE_HOST");
         var port = environment("KUBERNETES_SERVICE_PORT");
@@ -62,7 +62,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
             throw new AutoJoinException("discover-k8s: no kubeconfig is given, and the agent does not run in a pod");
         }
 
-        var tls = new TlsClient { Trust = TrustOf(HostFile.ReadAllText(AccountDirectory + "/ca.crt")) };
+        var tls = new TlsClient { Trust = ParseTrust(HostFile.ReadAllText(AccountDirectory + "/ca.crt")) };
         var server = new UriBuilder(
             Uri.UriSchemeHttps,
             host,
@@ -75,7 +75,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
     /// The library only parses the file: its own configuration would decide which certificates are trusted, and run
     /// programs.
     /// </summary>
-    private static KubernetesAccess OfFile(string file)
+    private static KubernetesAccess FromFile(string file)
     {
         using var stream = new MemoryStream(HostFile.ReadAllBytes(file));
         // An empty file gives null, and so does an empty item of a list.
@@ -92,25 +92,25 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
             throw new AutoJoinException($"discover-k8s: {file} names no server for its current context");
         }
 
-        var ca = PemOf(cluster.CertificateAuthorityData, cluster.CertificateAuthority);
-        var certificate = PemOf(user.ClientCertificateData, user.ClientCertificate);
+        var ca = ReadPem(cluster.CertificateAuthorityData, cluster.CertificateAuthority);
+        var certificate = ReadPem(user.ClientCertificateData, user.ClientCertificate);
         var tls = new TlsClient
         {
-            Trust = ca is null ? CertificateTrust.Machine : TrustOf(ca),
+            Trust = ca is null ? CertificateTrust.Machine : ParseTrust(ca),
             Certificate = certificate is null
                 ? null
-                : OwnCertificate.FromPem(certificate, PemOf(user.ClientKeyData, user.ClientKey) ?? ""),
+                : OwnCertificate.FromPem(certificate, ReadPem(user.ClientKeyData, user.ClientKey) ?? ""),
         };
         return new KubernetesAccess(server, tls, hasScheme ? user.Token ?? "" : "");
 
         // A relative path starts at the directory of the kubeconfig.
-        string? PemOf(string? base64, string? path) =>
+        string? ReadPem(string? base64, string? path) =>
             base64 is { Length: > 0 } ? Encoding.ASCII.GetString(Convert.FromBase64String(base64))
             : path is { Length: > 0 } ? HostFile.ReadAllText(Path.Combine(Path.GetDirectoryName(file) ?? "", path))
             : null;
     }
 
-    private static CertificateTrust TrustOf(string pem) =>
+    private static CertificateTrust ParseTrust(string pem) =>
         CertificateTrust.FromPem(pem)
         ?? throw new CryptographicException("the cluster's CA has no certificate in PEM form");
 }

@@ -39,22 +39,22 @@ internal sealed class KubernetesPods(Func<string, string?> environment, Func<Tls
             .. response
                 .ItemsAt("items")
                 .Where(static pod => pod.TextAt("status", "phase") == "Running")
-                .Select(pod => AddressOf(pod, usesHost))
+                .Select(pod => ReadAddress(pod, usesHost))
                 .Where(static address => address.Length > 0),
         ];
     }
 
-    private static string AddressOf(JsonElement pod, bool usesHost)
+    private static string ReadAddress(JsonElement pod, bool usesHost)
     {
         var address = pod.TextAt("status", usesHost ? "hostIP" : "podIP");
-        var port = PortOf(pod, pod.TextAt("metadata", "annotations", PortAnnotation), usesHost);
+        var port = FindPort(pod, pod.TextAt("metadata", "annotations", PortAnnotation), usesHost);
         return address.Length == 0 || port is null ? address
             : address.Contains(':', StringComparison.Ordinal) ? $"[{address}]:{port}"
             : $"{address}:{port}";
     }
 
     /// <summary>The port that the annotation names; null for the default port.</summary>
-    private static string? PortOf(JsonElement pod, string wanted, bool usesHost)
+    private static string? FindPort(JsonElement pod, string wanted, bool usesHost)
     {
         if (wanted.Length == 0)
         {

@@ -31,9 +31,9 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
     }
 
     private static List<Mark> Look(IReadOnlyList<string> paths) =>
-        [.. paths.SelectMany(FilesOf).Select(MarkOf).OrderBy(static mark => mark.Path, StringComparer.Ordinal)];
+        [.. paths.SelectMany(ListFiles).Select(ReadMark).OrderBy(static mark => mark.Path, StringComparer.Ordinal)];
 
-    private static IEnumerable<string> FilesOf(string path)
+    private static IEnumerable<string> ListFiles(string path)
     {
         try
         {
@@ -46,7 +46,7 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
         }
     }
 
-    private static Mark MarkOf(string path)
+    private static Mark ReadMark(string path)
     {
         try
         {

@@ -15,10 +15,10 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
     /// <summary>Looks up names or numbers; an empty text gives null.</summary>
     /// <exception cref="IOException">There is no such user or group.</exception>
     public static FileOwner Named(string user, string group) =>
-        new(NumberOf(user, "/etc/passwd", "user"), NumberOf(group, "/etc/group", "group"));
+        new(LookUpId(user, "/etc/passwd", "user"), LookUpId(group, "/etc/group", "group"));
 
     /// <summary>The present owner of a file, with links followed; nulls if there is no such file.</summary>
-    public static FileOwner Of(string path)
+    public static FileOwner Read(string path)
     {
         // The structure of stat(2) differs between systems and processors. That of .NET's own wrapper is the same
         // everywhere: it begins with flags, mode, user and group, and has less than half of this size.
@@ -53,7 +53,7 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
     /// Looks the name up in the local file, as Consul does. A user or group from a directory service must be given by
     /// number.
     /// </summary>
-    private static uint? NumberOf(string name, string table, string kind)
+    private static uint? LookUpId(string name, string table, string kind)
     {
         if (name.Length == 0)
         {

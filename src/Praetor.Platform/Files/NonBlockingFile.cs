@@ -46,7 +46,7 @@ public static partial class NonBlockingFile
         }
 
         return new FileStream(
-            HandleOf(HostPath.MakeAbsolute(path), Flags | Appending),
+            OpenHandle(HostPath.MakeAbsolute(path), Flags | Appending),
             FileAccess.Write,
             bufferSize: 0
         );
@@ -63,7 +63,7 @@ public static partial class NonBlockingFile
     /// <exception cref="ArgumentException">The path is empty or has a NUL.</exception>
     public static FileStream OpenRead(string path)
     {
-        var file = new FileStream(HandleOf(HostPath.MakeAbsolute(path), Flags), FileAccess.Read, bufferSize: 0);
+        var file = new FileStream(OpenHandle(HostPath.MakeAbsolute(path), Flags), FileAccess.Read, bufferSize: 0);
         if (file.CanSeek && !File.GetAttributes(file.SafeFileHandle).HasFlag(FileAttributes.Directory))
         {
             return file;
@@ -87,7 +87,7 @@ public static partial class NonBlockingFile
         return count == bytes.Length ? bytes : bytes[..count];
     }
 
-    private static SafeFileHandle HandleOf(string path, int flags)
+    private static SafeFileHandle OpenHandle(string path, int flags)
     {
         if (OperatingSystem.IsWindows())
         {
@@ -97,11 +97,11 @@ public static partial class NonBlockingFile
         var descriptor = Open(path, flags);
         return descriptor != -1
             ? new SafeFileHandle(descriptor, ownsHandle: true)
-            : throw FailureOf(Marshal.GetLastPInvokeError());
+            : throw ToException(Marshal.GetLastPInvokeError());
     }
 
     // The types that .NET has for these errors.
-    private static Exception FailureOf(int error) =>
+    private static Exception ToException(int error) =>
         error switch
         {
             NoEntry or NoDirectory => new FileNotFoundException(Marshal.GetPInvokeErrorMessage(error)),

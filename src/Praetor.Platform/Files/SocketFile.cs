@@ -25,13 +25,13 @@ public static class SocketFile
         // Set the mode first, because only the owner may change it.
         if (mode.Length > 0)
         {
-            File.SetUnixFileMode(HostPath.ResolveParents(path), ModeOf(mode));
+            File.SetUnixFileMode(HostPath.ResolveParents(path), ParseMode(mode));
         }
 
         owner.Give(path);
     }
 
-    private static UnixFileMode ModeOf(string mode)
+    private static UnixFileMode ParseMode(string mode)
     {
         var bits = 0;
         foreach (var digit in mode)

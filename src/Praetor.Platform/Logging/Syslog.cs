@@ -39,7 +39,7 @@ public sealed class Syslog(int facility, TimeProvider time, string? socketPath =
     /// Maps a log level as Consul and consul-template do. Debug and information are one step higher in syslog, where
     /// few rules keep debug messages.
     /// </summary>
-    public static SyslogSeverity SeverityOf(LogLevel level) =>
+    public static SyslogSeverity ToSeverity(LogLevel level) =>
         level switch
         {
             LogLevel.Trace => SyslogSeverity.Debug,

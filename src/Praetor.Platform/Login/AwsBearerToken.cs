@@ -22,7 +22,7 @@ public static class AwsBearerToken
     public static async Task<string> CreateAsync(AwsLoginOptions options, CancellationToken cancellationToken)
     {
         var credentials = await CredentialsAsync(options, cancellationToken);
-        var (endpoint, region) = StsOf(options);
+        var (endpoint, region) = ChooseStsEndpoint(options);
         var sts = new AwsSignature(credentials, region, "sts");
         List<(string Name, string Value)> headers =
             options.ServerId.Length > 0 ? [(options.ServerIdHeader, options.ServerId)] : [];
@@ -34,7 +34,7 @@ public static class AwsBearerToken
             );
             var query =
                 $"Action=Get{caller.Kind}&{caller.Kind}Name={Uri.EscapeDataString(caller.Name)}&Version=2010-05-08";
-            var (iam, iamRegion) = IamOf(region);
+            var (iam, iamRegion) = ChooseIamEndpoint(region);
             var entity = new AwsSignature(credentials, iamRegion, "iam").Post(
                 new Uri(iam),
                 query,
@@ -48,7 +48,7 @@ public static class AwsBearerToken
         }
 
         var request = sts.Post(endpoint, CallerQuery, headers, DateTimeOffset.UtcNow);
-        return JsonObjectOf(json =>
+        return WriteJsonObject(json =>
         {
             json.WriteString(AwsLoginFormat.Method, "POST");
             json.WriteBase64String(AwsLoginFormat.Url, Encoding.UTF8.GetBytes(endpoint.AbsoluteUri));
@@ -68,13 +68,13 @@ public static class AwsBearerToken
         }
 
         using var network = new HttpMessageInvoker(new OutgoingHttp(TlsClient.Default));
-        var endpoint = options.StsEndpoint.Length > 0 ? StsOf(options).Endpoint : null;
-        var tokens = new AwsTokenService(network, RegionOf(options), endpoint);
+        var endpoint = options.StsEndpoint.Length > 0 ? ChooseStsEndpoint(options).Endpoint : null;
+        var tokens = new AwsTokenService(network, ChooseRegion(options), endpoint);
         return await new AwsCredentialSource(tokens, Environment.GetEnvironmentVariable).FindAsync(cancellationToken);
     }
 
     /// <summary>Defaults to the global endpoint, which servers also use unless the auth method names another.</summary>
-    private static (Uri Endpoint, string Region) StsOf(AwsLoginOptions options)
+    private static (Uri Endpoint, string Region) ChooseStsEndpoint(AwsLoginOptions options)
     {
         if (options.StsEndpoint.Length == 0)
         {
@@ -84,17 +84,17 @@ public static class AwsBearerToken
         return
             Uri.TryCreate(options.StsEndpoint, UriKind.Absolute, out var endpoint)
             && endpoint.Scheme is "http" or "https"
-            ? (endpoint, RegionOf(options))
+            ? (endpoint, ChooseRegion(options))
             : throw new IOException($"the STS endpoint is not an HTTP URL: {options.StsEndpoint}");
     }
 
-    private static string RegionOf(AwsLoginOptions options) =>
+    private static string ChooseRegion(AwsLoginOptions options) =>
         options.Region.Length > 0 ? options.Region
         : Environment.GetEnvironmentVariable("AWS_REGION") is { Length: > 0 } set ? set
         : GlobalRegion;
 
     /// <summary>IAM has one endpoint in each partition of AWS.</summary>
-    private static (string Endpoint, string Region) IamOf(string region) =>
+    private static (string Endpoint, string Region) ChooseIamEndpoint(string region) =>
         region.Split('-') switch
         {
             ["cn", ..] => ("https://iam.cn-north-1.amazonaws.com.cn", "cn-north-1"),
@@ -105,12 +105,12 @@ public static class AwsBearerToken
     private static async Task<AwsPrincipal> CallerAsync(WebCall request, CancellationToken cancellationToken)
     {
         var response = await new SocketWebClient(TimeProvider.System).SendAsync(request, cancellationToken);
-        return AwsPrincipal.Of(AwsResponse.Read(response.Body)?.ResultOf("GetCallerIdentity")?.Text("Arn") ?? "")
+        return AwsPrincipal.Parse(AwsResponse.Read(response.Body)?.FindResult("GetCallerIdentity")?.Text("Arn") ?? "")
             ?? throw new IOException($"STS returned no role or user for the credentials (status {response.Status})");
     }
 
     private static string HeadersJson(WebCall request) =>
-        JsonObjectOf(json =>
+        WriteJsonObject(json =>
         {
             foreach (var (name, value) in request.Headers)
             {
@@ -129,7 +129,7 @@ public static class AwsBearerToken
             name.Split('-').Select(static word => char.ToUpperInvariant(word[0]) + word[1..].ToLowerInvariant())
         );
 
-    private static string JsonObjectOf(Action<Utf8JsonWriter> writeMembers)
+    private static string WriteJsonObject(Action<Utf8JsonWriter> writeMembers)
     {
         using var bytes = new MemoryStream();
         using var json = new Utf8JsonWriter(bytes);

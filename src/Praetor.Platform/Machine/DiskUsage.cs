@@ -31,13 +31,13 @@ public readonly partial record struct DiskUsage(
     public double PercentOfFiles => Percent(Files - FilesFree, Files);
 
     /// <summary>The file system of a path; null if there is none.</summary>
-    public static DiskUsage? Of(string path) =>
-        !OperatingSystem.IsLinux() ? OfDrive(path)
+    public static DiskUsage? Read(string path) =>
+        !OperatingSystem.IsLinux() ? ReadDrive(path)
         : Find(path, out var usage) == 0 ? usage
         : null;
 
     /// <summary>The portable fallback, which has byte counts but no inode counts.</summary>
-    private static DiskUsage? OfDrive(string path)
+    private static DiskUsage? ReadDrive(string path)
     {
         try
         {

@@ -91,7 +91,7 @@ public sealed class HostMetrics : IDisposable
             $"host.disk.{name}",
             () =>
                 new Measurement<double>(
-                    DiskUsage.Of(_disk) is { } usage ? level(usage) : double.NaN,
+                    DiskUsage.Read(_disk) is { } usage ? level(usage) : double.NaN,
                     KeyValuePair.Create<string, object?>("path", _disk)
                 ),
             unit: null,

@@ -148,7 +148,7 @@ public static class MachineReport
         json.WriteStartObject("Disk");
         json.WriteString("path", DiskPath);
         json.WriteString("fstype", new DriveInfo(DiskPath).DriveFormat);
-        if (DiskUsage.Of(DiskPath) is { } disk)
+        if (DiskUsage.Read(DiskPath) is { } disk)
         {
             json.WriteNumber("total", disk.BytesTotal);
             json.WriteNumber("free", disk.BytesAvailable);

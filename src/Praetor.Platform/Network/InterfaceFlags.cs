@@ -20,7 +20,7 @@ internal static partial class InterfaceFlags
     {
         if (OperatingSystem.IsWindows())
         {
-            return static found => OfType(found.NetworkInterfaceType);
+            return static found => FromType(found.NetworkInterfaceType);
         }
 
         if (GetAddresses(out var first) != 0)
@@ -40,7 +40,7 @@ internal static partial class InterfaceFlags
         return found => flags.GetValueOrDefault(found.Name);
     }
 
-    private static int OfType(NetworkInterfaceType type) =>
+    private static int FromType(NetworkInterfaceType type) =>
         type is NetworkInterfaceType.Ethernet or NetworkInterfaceType.Wireless80211 ? Broadcast
         : type is NetworkInterfaceType.Ppp or NetworkInterfaceType.Tunnel ? PointToPoint
         : 0;

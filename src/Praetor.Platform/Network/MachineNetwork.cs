@@ -29,7 +29,7 @@ public sealed class MachineNetwork : IHostNetwork
                 addresses.Add(
                     new InterfaceAddress(
                         found.Name,
-                        IndexOf(found, properties),
+                        GetInterfaceIndex(found, properties),
                         WithoutScope(address.Address),
                         address.PrefixLength,
                         // Linux does not know the state of virtual interfaces; those that have an address are in use.
@@ -65,7 +65,7 @@ public sealed class MachineNetwork : IHostNetwork
         ?? "";
 
     // For a protocol that the interface lacks, the framework throws or returns null, depending on the system.
-    private static int IndexOf(NetworkInterface found, IPInterfaceProperties properties) =>
+    private static int GetInterfaceIndex(NetworkInterface found, IPInterfaceProperties properties) =>
         found.Supports(NetworkInterfaceComponent.IPv4)
             ? properties.GetIPv4Properties().Index
             : properties.GetIPv6Properties().Index;

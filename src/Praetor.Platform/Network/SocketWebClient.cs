@@ -25,7 +25,7 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         using var timeout = new CancellationTokenSource(ResponseTimeMax, time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         using var network = new HttpMessageInvoker(HandlerFor(request));
-        using var message = MessageOf(request);
+        using var message = BuildMessage(request);
         try
         {
             using var response = await network.SendAsync(message, ended.Token);
@@ -52,13 +52,13 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         var tls = new TlsClient
         {
             Trust = request.TrustsAnyServer ? null : trust,
-            Certificate = CertificateOf(request),
+            Certificate = LoadCertificate(request),
         };
         var hasNoSecrets = request is { Method: null, Body: null, Headers: [] };
         return new OutgoingHttp(tls) { Redirects = hasNoSecrets ? RedirectPolicy.KeepTls : RedirectPolicy.None };
     }
 
-    private static OwnCertificate? CertificateOf(WebCall request)
+    private static OwnCertificate? LoadCertificate(WebCall request)
     {
         try
         {
@@ -70,7 +70,7 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         }
     }
 
-    private static HttpRequestMessage MessageOf(WebCall request)
+    private static HttpRequestMessage BuildMessage(WebCall request)
     {
         if (request.ServerName.Length > 0 && Uri.CheckHostName(request.ServerName) == UriHostNameType.Unknown)
         {

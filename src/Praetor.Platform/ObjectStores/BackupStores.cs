@@ -8,6 +8,6 @@ namespace Praetor.Platform.ObjectStores;
 /// </summary>
 public static class BackupStores
 {
-    public static IBackupStore Of(BackupPlace place) =>
+    public static IBackupStore Create(BackupPlace place) =>
         place.Bucket.Length > 0 ? new S3Store(place) : new DirectoryStore(place.DirectoryPath);
 }

@@ -112,7 +112,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         var credentials = await CredentialsAsync(handler, cancellationToken);
         try
         {
-            using var s3 = new AmazonS3Client(credentials, ConfigOf(handler));
+            using var s3 = new AmazonS3Client(credentials, BuildConfig(handler));
             return await work(s3);
         }
         catch (AmazonServiceException rejection) when (rejection.StatusCode != default(HttpStatusCode))
@@ -146,7 +146,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         return keys.ForSdk();
     }
 
-    private AmazonS3Config ConfigOf(HttpMessageHandler handler)
+    private AmazonS3Config BuildConfig(HttpMessageHandler handler)
     {
         var config = new AmazonS3Config
         {

@@ -45,7 +45,7 @@ public sealed class MeshTls
     /// Trusts the given root certificates for clients of the server port. The function returns PEM, and is called
     /// during handshakes.
     /// </summary>
-    public void TrustClientsOf(Func<string> roots) => _roots = roots;
+    public void TrustClientRoots(Func<string> roots) => _roots = roots;
 
     /// <summary>
     /// Returns the current CA certificates for client agents, or null. They are never trusted for a server.

@@ -85,7 +85,7 @@ public sealed partial class ServerCertificate(
             return present.NotAfter.ToUniversalTime() - now < RemainderMin
                 || CertificateTrust.FromPem(ca.Certificate.ExportCertificatePem()) is not { } trust
                 || names
-                    .Concat(Addresses.Select(TextOf))
+                    .Concat(Addresses.Select(FormatAddress))
                     .Any(name => trust.Validate(present, [], CertificatePurpose.Server, name, now) is not null);
         }
         catch (Exception unusable) when (unusable is FileNotFoundException or CryptographicException)
@@ -95,7 +95,7 @@ public sealed partial class ServerCertificate(
     }
 
     // Without the zone of an IPv6 address, which a certificate cannot contain.
-    private static string TextOf(IPAddress address) => new IPAddress(address.GetAddressBytes()).ToString();
+    private static string FormatAddress(IPAddress address) => new IPAddress(address.GetAddressBytes()).ToString();
 
     private async Task IssueAsync(AgentCA ca, DateTimeOffset now)
     {

@@ -43,12 +43,12 @@ internal sealed class TlsFiles
 
     /// <summary>The text of a file.</summary>
     /// <exception cref="TlsFileException">It could not be read.</exception>
-    public string TextOf(string path) =>
+    public string GetText(string path) =>
         _texts.TryGetValue(path, out var text) ? text : throw new TlsFileException(_errors[path]);
 
     /// <summary>Lists the files in a directory and its subdirectories, sorted by path.</summary>
     /// <exception cref="TlsFileException">It could not be read.</exception>
-    public IReadOnlyList<string> FilesOf(string directory) =>
+    public IReadOnlyList<string> ListFiles(string directory) =>
         _directories.TryGetValue(directory, out var files) ? files : throw new TlsFileException(_errors[directory]);
 
     private void ReadFile(string path)
@@ -70,7 +70,7 @@ internal sealed class TlsFiles
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            _errors[path] = $"open {path}: {ReasonOf(failure)}";
+            _errors[path] = $"open {path}: {DescribeReason(failure)}";
         }
     }
 
@@ -92,7 +92,7 @@ internal sealed class TlsFiles
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            _errors[path] = $"open {path}: {ReasonOf(failure)}";
+            _errors[path] = $"open {path}: {DescribeReason(failure)}";
         }
     }
 
@@ -112,7 +112,7 @@ internal sealed class TlsFiles
         return Convert.ToHexString(hash.GetHashAndReset());
     }
 
-    private static string ReasonOf(Exception failure) =>
+    private static string DescribeReason(Exception failure) =>
         failure switch
         {
             FileNotFoundException or DirectoryNotFoundException => "no such file or directory",

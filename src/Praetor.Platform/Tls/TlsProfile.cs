@@ -29,10 +29,10 @@ public sealed class TlsProfile
         }
 
         (Settings, _mesh) = (settings, mesh);
-        _ofFile = CertificateOf(settings, files);
-        CACertificates = CACertificatesOf(settings, files, _skipped);
-        Expiry = ChainExpiry.Of(_ofFile, CACertificates);
-        _suites = settings.CipherSuites.Count > 0 ? PolicyOf(settings.CipherSuites) : null;
+        _ofFile = LoadCertificate(settings, files);
+        CACertificates = LoadCACertificates(settings, files, _skipped);
+        Expiry = ChainExpiry.Find(_ofFile, CACertificates);
+        _suites = settings.CipherSuites.Count > 0 ? CreateCipherPolicy(settings.CipherSuites) : null;
     }
 
     /// <summary>The settings that this profile was made from.</summary>
@@ -304,7 +304,7 @@ public sealed class TlsProfile
             _ => null,
         };
 
-    private static OwnCertificate? CertificateOf(TlsProtocolSettings settings, TlsFiles files)
+    private static OwnCertificate? LoadCertificate(TlsProtocolSettings settings, TlsFiles files)
     {
         if (!settings.HasCertificate)
         {
@@ -315,9 +315,9 @@ public sealed class TlsProfile
         try
         {
             return OwnCertificate.FromPem(
-                files.TextOf(settings.CertificateFile),
-                files.TextOf(settings.KeyFile),
-                () => CACertificatesOf(settings, files, skipped: [])
+                files.GetText(settings.CertificateFile),
+                files.GetText(settings.KeyFile),
+                () => LoadCACertificates(settings, files, skipped: [])
             );
         }
         catch (CryptographicException wrong)
@@ -333,7 +333,7 @@ public sealed class TlsProfile
         }
     }
 
-    private static CertificateTrust? CACertificatesOf(
+    private static CertificateTrust? LoadCACertificates(
         TlsProtocolSettings settings,
         TlsFiles files,
         List<string> skipped
@@ -347,8 +347,8 @@ public sealed class TlsProfile
         var doing = settings.CAFile.Length > 0 ? "Error loading CA File" : "Error loading CA Path";
         try
         {
-            var paths = settings.CAFile.Length > 0 ? [settings.CAFile] : files.FilesOf(settings.CADirectory);
-            return CAFiles.TrustOf(paths, files.TextOf, skipped.Add);
+            var paths = settings.CAFile.Length > 0 ? [settings.CAFile] : files.ListFiles(settings.CADirectory);
+            return CAFiles.LoadTrust(paths, files.GetText, skipped.Add);
         }
         catch (Exception wrong) when (wrong is CryptographicException or TlsFileException)
         {
@@ -356,7 +356,7 @@ public sealed class TlsProfile
         }
     }
 
-    private static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
+    private static CipherSuitesPolicy CreateCipherPolicy(IReadOnlyList<TlsCipherSuite> suites)
     {
         if (OperatingSystem.IsWindows())
         {

@@ -16,28 +16,28 @@ public sealed class X509Issuer : ICertificateIssuer
     public string NewKey(string type, int bits) => SigningKey.NewPem(type, bits);
 
     /// <inheritdoc/>
-    public SubjectKey PublicKeyOf(string privateKey)
+    public SubjectKey DerivePublicKey(string privateKey)
     {
         using var key = SigningKey.FromPem(privateKey);
-        return KeyOf(key.Public);
+        return ToSubjectKey(key.Public);
     }
 
     /// <inheritdoc/>
     public string NewRequest(string privateKey, SubjectNames names)
     {
         using var key = SigningKey.FromPem(privateKey);
-        var request = new CertificateRequest(SubjectOf(names), key.Public, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(ExtensionOf(names));
+        var request = new CertificateRequest(BuildSubject(names), key.Public, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(BuildExtension(names));
         return request.CreateSigningRequestPem(key.Generator) + "\n";
     }
 
     /// <inheritdoc/>
-    public SigningRequest RequestOf(string request)
+    public SigningRequest ParseRequest(string request)
     {
         var loaded = PemText.Validate(request) is { } fault
             ? throw new CryptographicException(fault)
             : MeshCertificates.RequestFromPem(request);
-        return new SigningRequest(KeyOf(loaded.PublicKey), NamesIn(loaded.CertificateExtensions));
+        return new SigningRequest(ToSubjectKey(loaded.PublicKey), NamesIn(loaded.CertificateExtensions));
     }
 
     /// <inheritdoc/>
@@ -49,7 +49,7 @@ public sealed class X509Issuer : ICertificateIssuer
         return new CertificateDetails
         {
             Fingerprint = ColonHex.Format(loaded.GetCertHash()),
-            Key = KeyOf(loaded.PublicKey),
+            Key = ToSubjectKey(loaded.PublicKey),
             KeyId = ColonHex.Format(MeshCertificates.GetKeyId(loaded)),
             AuthorityKeyId = ColonHex.Format(issuer.GetValueOrDefault().Span),
             IsCA = loaded.Extensions.Any(static it =>
@@ -76,9 +76,9 @@ public sealed class X509Issuer : ICertificateIssuer
                 ? MeshCertificates.ForLeaf()
                 : MeshCertificates.ForCA(signsOnlyLeaves: plan.Role == CertificateRole.Intermediate),
             new X509SubjectKeyIdentifierExtension(MeshCertificates.GetKeyId(subject), critical: false),
-            ExtensionOf(plan.Names),
+            BuildExtension(plan.Names),
         ];
-        return Issue(new(SubjectOf(plan.Names), subject, digest), extensions, plan.Terms, key, signer.Certificate);
+        return Issue(new(BuildSubject(plan.Names), subject, digest), extensions, plan.Terms, key, signer.Certificate);
     }
 
     /// <inheritdoc/>
@@ -139,7 +139,7 @@ public sealed class X509Issuer : ICertificateIssuer
         return signed.ExportCertificatePem() + "\n";
     }
 
-    private static SubjectKey KeyOf(PublicKey key)
+    private static SubjectKey ToSubjectKey(PublicKey key)
     {
         MeshCertificates.CheckCurve(key);
         using var algorithm =
@@ -158,7 +158,7 @@ public sealed class X509Issuer : ICertificateIssuer
         );
     }
 
-    private static X500DistinguishedName SubjectOf(SubjectNames names)
+    private static X500DistinguishedName BuildSubject(SubjectNames names)
     {
         var subject = new X500DistinguishedNameBuilder();
         if (names.CommonName.Length > 0)
@@ -170,7 +170,7 @@ public sealed class X509Issuer : ICertificateIssuer
     }
 
     // RFC 5280, section 4.2.1.6: critical where the subject is empty.
-    private static X509Extension ExtensionOf(SubjectNames names) =>
+    private static X509Extension BuildExtension(SubjectNames names) =>
         new AlternativeNames
         {
             Dns = names.Dns,

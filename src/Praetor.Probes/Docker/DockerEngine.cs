@@ -16,7 +16,7 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
     // A proxy in front of the engine may send a whole page as its error.
     private const int ShownBodyMax = 300;
 
-    private readonly DockerClient _client = DockerTransport.ClientOf(host);
+    private readonly DockerClient _client = DockerTransport.CreateClient(host);
 
     /// <summary>
     /// Runs a command, and adds its standard output and standard error to the buffer in the order in which they were

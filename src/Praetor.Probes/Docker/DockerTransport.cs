@@ -19,7 +19,7 @@ internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
     /// <summary>
     /// A client without a timeout of its own. It asks for no version of the API, so the engine uses its newest.
     /// </summary>
-    public static DockerClient ClientOf(DockerHost host) =>
+    public static DockerClient CreateClient(DockerHost host) =>
         new DockerClientBuilder<DockerHost>(new DockerTransport(), host)
             .WithEndpoint(host.Url)
             .WithTimeout(Timeout.InfiniteTimeSpan)

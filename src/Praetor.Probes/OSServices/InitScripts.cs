@@ -20,7 +20,7 @@ internal sealed class InitScripts(string directory) : InitSystem
         [Path.Join(directory, Path.GetFileName(service)), "status"];
 
     /// <inheritdoc/>
-    public override ProbeResult ResultOf(string service, int exitCode, string output) =>
+    public override ProbeResult ToResult(string service, int exitCode, string output) =>
         exitCode switch
         {
             0 => Running(service),

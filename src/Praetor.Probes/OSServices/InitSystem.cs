@@ -35,7 +35,7 @@ internal abstract class InitSystem
     public abstract IReadOnlyList<string> StatusCommand(string service);
 
     /// <summary>Converts the status command's exit code and output to a check result.</summary>
-    public abstract ProbeResult ResultOf(string service, int exitCode, string output);
+    public abstract ProbeResult ToResult(string service, int exitCode, string output);
 
     public static ProbeResult Running(string service) =>
         new(HealthStatus.Passing, $"Service {GoQuote.Quote(service)} is healthy");

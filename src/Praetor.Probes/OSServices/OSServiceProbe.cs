@@ -19,7 +19,7 @@ public sealed class OSServiceProbe : ICheckProbe
     public CheckKind Kind => CheckKind.OSService;
 
     /// <summary>The probe for this host. Null if there is no init system, as in most containers.</summary>
-    public static ICheckProbe? OfThisMachine(TimeProvider time) =>
+    public static ICheckProbe? CreateForHost(TimeProvider time) =>
         OperatingSystem.IsWindows() ? new WindowsServiceProbe()
         : InitSystem.Detect() is { } system ? new OSServiceProbe(time, system)
         : null;
@@ -35,6 +35,6 @@ public sealed class OSServiceProbe : ICheckProbe
             _time,
             cancellationToken
         );
-        return result.ExitCode is { } code ? _system.ResultOf(service, code, result.Output) : result.ToProbeResult();
+        return result.ExitCode is { } code ? _system.ToResult(service, code, result.Output) : result.ToProbeResult();
     }
 }

@@ -17,14 +17,14 @@ internal sealed class Systemd(string program) : InitSystem
         [program, "show", "--property=LoadState,ActiveState", "--", service];
 
     /// <inheritdoc/>
-    public override ProbeResult ResultOf(string service, int exitCode, string output)
+    public override ProbeResult ToResult(string service, int exitCode, string output)
     {
-        if (exitCode != 0 || ValueOf(output, ActiveState) is not { } state)
+        if (exitCode != 0 || FindValue(output, ActiveState) is not { } state)
         {
             return new ProbeResult(HealthStatus.Critical, output);
         }
 
-        return ValueOf(output, LoadState) == "not-found"
+        return FindValue(output, LoadState) == "not-found"
             ? new ProbeResult(HealthStatus.Critical, $"Service {GoQuote.Quote(service)} does not exist")
             : state switch
             {
@@ -34,7 +34,7 @@ internal sealed class Systemd(string program) : InitSystem
             };
     }
 
-    private static string? ValueOf(string output, string name) =>
+    private static string? FindValue(string output, string name) =>
         output
             .Split('\n')
             .FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal))

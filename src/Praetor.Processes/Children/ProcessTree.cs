@@ -34,7 +34,7 @@ internal static partial class ProcessTree
             running.RemoveAll(HasEnded);
         }
 
-        var remaining = running.SelectMany(TreeOf).ToList();
+        var remaining = running.SelectMany(ListTree).ToList();
         return OperatingSystem.IsLinux()
             ? remaining.FindAll(static id => Kill(id, ForcedEnd) != 0 && !HasEnded(id))
             : [];
@@ -95,7 +95,7 @@ internal static partial class ProcessTree
     /// Sends a signal, by its number, to a process that has not been waited for. Does nothing on Windows.
     /// </summary>
     public static void Signal(int id, int signal, bool withDescendants) =>
-        Signal(withDescendants ? TreeOf(id) : [id], signal);
+        Signal(withDescendants ? ListTree(id) : [id], signal);
 
     /// <summary>
     /// Signals a tree while it is suspended, and gives its processes. A running shell could start a command after its
@@ -118,11 +118,11 @@ internal static partial class ProcessTree
             {
                 // A fork that has begun is completed first.
                 SpinWait.SpinUntil(() =>
-                    StateOf(id) is 'T' or 't' or 'Z' || Stopwatch.GetElapsedTime(began) > SuspendingMax
+                    ReadState(id) is 'T' or 't' or 'Z' || Stopwatch.GetElapsedTime(began) > SuspendingMax
                 );
             }
 
-            tree.AddRange(ChildrenOf(id));
+            tree.AddRange(ListChildren(id));
         }
 
         Signal(tree, signal);
@@ -142,11 +142,11 @@ internal static partial class ProcessTree
     }
 
     // Call this before sending a signal, because the children of a process are reparented when it exits.
-    private static List<int> TreeOf(int id) => [id, .. ChildrenOf(id).SelectMany(TreeOf)];
+    private static List<int> ListTree(int id) => [id, .. ListChildren(id).SelectMany(ListTree)];
 
     // Each thread lists the children that it has started. Only Linux has these files, so elsewhere only the process
     // itself is signalled.
-    private static List<int> ChildrenOf(int id) =>
+    private static List<int> ListChildren(int id) =>
         [
             .. KernelFile
                 .Entries($"/proc/{id}/task")
@@ -156,11 +156,11 @@ internal static partial class ProcessTree
                 .Select(static child => int.Parse(child, CultureInfo.InvariantCulture)),
         ];
 
-    private static bool HasEnded(int id) => StateOf(id) == 'Z';
+    private static bool HasEnded(int id) => ReadState(id) == 'Z';
 
     // The state follows the name, which is in parentheses. A zombie (Z) has ended and was not waited for yet; a missing
     // process counts as one.
-    private static char StateOf(int id) =>
+    private static char ReadState(int id) =>
         KernelFile.Text($"/proc/{id}/stat").Split(')')[^1] is [' ', var state, ..] ? state : 'Z';
 
     [LibraryImport("libc", EntryPoint = "kill")]

@@ -98,7 +98,7 @@ internal sealed class AccessRules
                 identity.PrincipalName is { } name ? CompiledMatchers.Compile(name) : static (_, _) => true
             ),
             { Header: { } header } => Fixed(CompiledMatchers.Compile(header)),
-            { Metadata: { } claim } => Fixed(ClaimOf(claim)),
+            { Metadata: { } claim } => Fixed(CompileClaim(claim)),
             _ => throw new RejectedResourceException("a principal is empty"),
         };
 
@@ -116,11 +116,11 @@ internal sealed class AccessRules
             { NotRule: { } other } => Not(Compile(other, !denies)),
             { UrlPath: { } path } => AtPath(CompiledMatchers.Compile(path.Path), denies),
             { Header: { } header } => Fixed(CompiledMatchers.Compile(header, denies)),
-            { Metadata: { } claim } => Fixed(ClaimOf(claim)),
+            { Metadata: { } claim } => Fixed(CompileClaim(claim)),
             _ => throw new RejectedResourceException("a permission is empty"),
         };
 
-    private static Condition ClaimOf(MetadataMatcher matcher)
+    private static Condition CompileClaim(MetadataMatcher matcher)
     {
         if (matcher is not { Filter: JwtFilter, Path: [var provider, ..] })
         {

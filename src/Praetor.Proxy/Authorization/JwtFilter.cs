@@ -19,7 +19,7 @@ internal sealed class JwtFilter : IRequestFilter
     public JwtFilter(JwtAuthentication settings, TableContext context)
     {
         _verifiers = settings.Providers.ToDictionary(static it => it.Key, it => new JwtVerifier(it.Value, context));
-        _rules = [.. settings.Rules.Select(rule => (CompiledMatchers.Compile(rule.Match), Of(rule.Requires)))];
+        _rules = [.. settings.Rules.Select(rule => (CompiledMatchers.Compile(rule.Match), Compile(rule.Requires)))];
     }
 
     private delegate Task<bool> Requirement(HttpCall call, List<string> verified);
@@ -50,15 +50,15 @@ internal sealed class JwtFilter : IRequestFilter
         return null;
     }
 
-    private Requirement Of(JwtRequirement? requirement) =>
+    private Requirement Compile(JwtRequirement? requirement) =>
         requirement switch
         {
             { HasProviderName: true } => Verified(
                 _verifiers.GetValueOrDefault(requirement.ProviderName)
                     ?? throw new RejectedResourceException($"there is no JWT provider {requirement.ProviderName}")
             ),
-            { RequiresAny: { } any } => Until([.. any.Requirements.Select(Of)], decisive: true),
-            { RequiresAll: { } all } => Until([.. all.Requirements.Select(Of)], decisive: false),
+            { RequiresAny: { } any } => Until([.. any.Requirements.Select(Compile)], decisive: true),
+            { RequiresAll: { } all } => Until([.. all.Requirements.Select(Compile)], decisive: false),
             _ => static (_, _) => Task.FromResult(true),
         };
 

@@ -48,7 +48,7 @@ internal sealed class JwtVerifier
 
         try
         {
-            _localKeys = VerificationKey.SetOf(
+            _localKeys = VerificationKey.ParseKeySet(
                 ForeignJson.Read(Encoding.UTF8.GetBytes(EnvoyValues.ReadText(provider.LocalJwks)))
             );
         }
@@ -174,13 +174,13 @@ internal sealed class JwtVerifier
         using var timeout = new ResettableTimeout(limit, _context.Services.Time, CancellationToken.None);
         try
         {
-            var source = _context.ClusterOf(cluster) ?? throw new IOException($"there is no cluster {cluster}");
+            var source = _context.FindCluster(cluster) ?? throw new IOException($"there is no cluster {cluster}");
             var response = await _context.Services.Web.SendAsync(
                 new WebCall(url) { CACertificates = source.Dialer.Tls?.CACertificates ?? "" },
                 timeout.Token
             );
             return response.IsSuccess
-                ? VerificationKey.SetOf(ForeignJson.Read(response.Body))
+                ? VerificationKey.ParseKeySet(ForeignJson.Read(response.Body))
                 : throw new IOException($"the status is {response.Status}");
         }
         catch (IOException failure)

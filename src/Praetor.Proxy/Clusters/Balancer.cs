@@ -46,7 +46,7 @@ internal sealed class Balancer
             _ when _hosts is [var only] => only,
             LbPolicy.LeastRequest => LeastBusy(random),
             LbPolicy.Random => _hosts[random.Next(_hosts.Length)],
-            LbPolicy.RingHash or LbPolicy.Maglev => hash is { } key ? _ring.Value.HostOf(key) : Draw(random),
+            LbPolicy.RingHash or LbPolicy.Maglev => hash is { } key ? _ring.Value.FindHost(key) : Draw(random),
             _ => At((long)((Int128)turn * _stride % _ends[^1])),
         };
 

@@ -29,12 +29,12 @@ internal sealed class CircuitBreaker
     public CircuitBreaker(CircuitBreakers? settings)
     {
         var limits = settings?.Thresholds.FirstOrDefault(static it => it.Priority == 0) ?? new();
-        _connections = LimiterOf(
+        _connections = CreateLimiter(
             limits.MaxConnections.Or(ConnectionsDefault),
             limits.MaxPendingRequests.Or(PendingRequestsDefault)
         );
-        _requests = LimiterOf(limits.MaxRequests.Or(RequestsDefault), waitingMax: 0);
-        _retries = LimiterOf(limits.MaxRetries.Or(RetriesDefault), waitingMax: 0);
+        _requests = CreateLimiter(limits.MaxRequests.Or(RequestsDefault), waitingMax: 0);
+        _retries = CreateLimiter(limits.MaxRetries.Or(RetriesDefault), waitingMax: 0);
     }
 
     public RateLimitLease AdmitConnection() => _connections.AttemptAcquire();
@@ -47,6 +47,6 @@ internal sealed class CircuitBreaker
     public ValueTask<RateLimitLease> AwaitConnectionAsync(CancellationToken cancellationToken) =>
         _connections.AcquireAsync(1, cancellationToken);
 
-    private static ConcurrencyLimiter LimiterOf(int openMax, int waitingMax) =>
+    private static ConcurrencyLimiter CreateLimiter(int openMax, int waitingMax) =>
         new(new ConcurrencyLimiterOptions { PermitLimit = Math.Max(openMax, 1), QueueLimit = waitingMax });
 }

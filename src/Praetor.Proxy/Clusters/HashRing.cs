@@ -32,7 +32,7 @@ internal sealed class HashRing
             .SelectMany(it =>
                 Enumerable
                     .Range(0, Math.Max((int)Math.Round(size * it.Weight / total), 1))
-                    .Select(number => (Point: HashOf($"{it.Host.Name}_{number}"), it.Host))
+                    .Select(number => (Point: ComputeHash($"{it.Host.Name}_{number}"), it.Host))
             )
             .OrderBy(static it => it.Point)
             .ToList();
@@ -40,9 +40,9 @@ internal sealed class HashRing
     }
 
     /// <summary>Hashes the name of a point on the ring, or a request's hash key.</summary>
-    public static ulong HashOf(string text) => XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(text));
+    public static ulong ComputeHash(string text) => XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(text));
 
-    public Host HostOf(ulong key)
+    public Host FindHost(ulong key)
     {
         var found = Array.BinarySearch(_points, key);
         return _hosts[(found >= 0 ? found : ~found) % _hosts.Length];

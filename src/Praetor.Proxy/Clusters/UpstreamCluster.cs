@@ -36,7 +36,7 @@ internal sealed class UpstreamCluster
     {
         (_settings, _context, _began) = (settings, context, context.Services.Time.GetTimestamp());
         Destination = new ClusterName(settings.Name);
-        var previous = context.ClusterOf(settings.Name)?.Dialer.Tls?.Identity;
+        var previous = context.FindCluster(settings.Name)?.Dialer.Tls?.Identity;
         Dialer = new HostDialer(
             settings,
             settings.TransportSocket is { } tls ? new UpstreamTls(tls, context.Tls, previous) : null,
@@ -76,7 +76,7 @@ internal sealed class UpstreamCluster
     /// <summary>Whether the hosts are known. An aggregate cluster needs the hosts of its first target.</summary>
     public bool IsWarm =>
         _targets is [var first, ..]
-            ? _context.ClusterOf(first) is not { _targets: null, _levels: null }
+            ? _context.FindCluster(first) is not { _targets: null, _levels: null }
             : _targets is not null || _levels is not null;
 
     private TimeSpan Now => _context.Services.Time.GetElapsedTime(_began);
@@ -95,7 +95,7 @@ internal sealed class UpstreamCluster
             from locality in assignment?.Endpoints ?? []
             from endpoint in locality.LbEndpoints
             orderby IsHealthy(endpoint) descending
-            select (Address: EnvoyValues.EndPointOf(endpoint.Endpoint?.Address), Endpoint: endpoint, locality.Priority)
+            select (Address: EnvoyValues.ToEndPoint(endpoint.Endpoint?.Address), Endpoint: endpoint, locality.Priority)
         )
             .DistinctBy(static it => it.Address)
             .ToList();
@@ -129,7 +129,7 @@ internal sealed class UpstreamCluster
             UpstreamCluster[] targets =
             [
                 .. _targets
-                    .Select(_context.ClusterOf)
+                    .Select(_context.FindCluster)
                     .OfType<UpstreamCluster>()
                     .Where(static it => it._targets is null),
             ];

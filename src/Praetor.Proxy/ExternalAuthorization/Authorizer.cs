@@ -100,5 +100,5 @@ internal abstract class Authorizer
         string target,
         HttpRequestMessage request,
         CancellationToken cancellationToken
-    ) => _context.Services.Authorizers.SendAsync(_context.ClusterOf(_cluster), target, request, cancellationToken);
+    ) => _context.Services.Authorizers.SendAsync(_context.FindCluster(_cluster), target, request, cancellationToken);
 }

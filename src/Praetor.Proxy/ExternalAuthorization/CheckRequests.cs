@@ -31,33 +31,33 @@ internal sealed class CheckRequests
     public IReadOnlyList<string> Namespaces { get; init; } = [];
 
     /// <param name="body">Null if the service gets no request body.</param>
-    public CheckRequest Of(Traffic traffic, BufferedBody? body)
+    public CheckRequest Build(Traffic traffic, BufferedBody? body)
     {
         var (downstream, client) = (traffic.Downstream, traffic.Downstream.Identity);
         var attributes = new AttributeContext
         {
             Source = new()
             {
-                Address = AddressOf(downstream.Remote),
+                Address = ToAddress(downstream.Remote),
                 Principal = client.Uri,
                 Certificate = IncludesCertificate && client != DownstreamIdentity.Anonymous ? client.EscapedPem : "",
             },
             Destination = new()
             {
-                Address = AddressOf(downstream.Destination),
+                Address = ToAddress(downstream.Destination),
                 Principal = downstream.Chain?.Tls?.OwnUri ?? "",
             },
         };
         if (traffic is HttpCall call)
         {
-            attributes.Request = new() { Time = call.StartTime.ToTimestamp(), Http = HttpOf(call, body) };
-            attributes.MetadataContext = MetadataOf(call);
+            attributes.Request = new() { Time = call.StartTime.ToTimestamp(), Http = BuildHttpAttributes(call, body) };
+            attributes.MetadataContext = BuildMetadata(call);
         }
 
         return new CheckRequest { Attributes = attributes };
     }
 
-    private static Address? AddressOf(EndPoint? address) =>
+    private static Address? ToAddress(EndPoint? address) =>
         address switch
         {
             IPEndPoint ip => new()
@@ -68,7 +68,7 @@ internal sealed class CheckRequests
             _ => new() { Pipe = new() { Path = $"{address}" } },
         };
 
-    private HttpAttributes HttpOf(HttpCall call, BufferedBody? body)
+    private HttpAttributes BuildHttpAttributes(HttpCall call, BufferedBody? body)
     {
         var request = call.Request;
         var http = new HttpAttributes
@@ -103,7 +103,7 @@ internal sealed class CheckRequests
     /// Under Consul, Envoy extracts the client's identity from <c>x-forwarded-client-cert</c>. This proxy takes the
     /// identity from the verified certificate, so that no header can influence it.
     /// </summary>
-    private Metadata MetadataOf(HttpCall call)
+    private Metadata BuildMetadata(HttpCall call)
     {
         var metadata = new Metadata();
         if (

@@ -31,7 +31,7 @@ internal sealed class GrpcAuthorizer : Authorizer
         )
     {
         _requests = requests;
-        var authority = AuthorityOf(settings.EnvoyGrpc);
+        var authority = ChooseAuthority(settings.EnvoyGrpc);
         if (settings.InitialMetadata.FirstOrDefault(static it => !IsTextKey(it.Key)) is { } invalid)
         {
             throw new RejectedResourceException($"the InitialMetadata key {invalid.Key} is not valid for a text value");
@@ -61,11 +61,11 @@ internal sealed class GrpcAuthorizer : Authorizer
         try
         {
             using var check = _client.Value.CheckAsync(
-                _requests.Of(traffic, body),
-                MetadataOf(traffic),
+                _requests.Build(traffic, body),
+                BuildMetadata(traffic),
                 cancellationToken: cancellationToken
             );
-            return VerdictOf(await check.ResponseAsync, (traffic as HttpCall)?.Request ?? RequestAttributes.None);
+            return ToVerdict(await check.ResponseAsync, (traffic as HttpCall)?.Request ?? RequestAttributes.None);
         }
         catch (RpcException failure)
         {
@@ -77,7 +77,7 @@ internal sealed class GrpcAuthorizer : Authorizer
     }
 
     /// <summary>As in Envoy, the default is the name of the cluster. Not every such name is a valid host.</summary>
-    private static string AuthorityOf(GrpcService.Types.EnvoyGrpc settings)
+    private static string ChooseAuthority(GrpcService.Types.EnvoyGrpc settings)
     {
         if (settings.Authority.Length == 0)
         {
@@ -99,7 +99,7 @@ internal sealed class GrpcAuthorizer : Authorizer
         !key.EndsWith(Metadata.BinaryHeaderSuffix, StringComparison.OrdinalIgnoreCase)
         && key.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.');
 
-    private Metadata MetadataOf(Traffic traffic)
+    private Metadata BuildMetadata(Traffic traffic)
     {
         var headers = new HeaderDictionary();
         AddOwnHeaders(headers, traffic);
@@ -110,7 +110,7 @@ internal sealed class GrpcAuthorizer : Authorizer
     /// Only the status decides. As in Envoy, a response without a status allows the request, because some libraries
     /// omit a status whose code is zero.
     /// </summary>
-    private static Verdict VerdictOf(CheckResponse response, RequestAttributes request)
+    private static Verdict ToVerdict(CheckResponse response, RequestAttributes request)
     {
         if (response.Status is { Code: not 0 })
         {
@@ -120,7 +120,7 @@ internal sealed class GrpcAuthorizer : Authorizer
                 : StatusCodes.Status403Forbidden;
             return new Verdict.Denied(status, Encoding.UTF8.GetBytes(denied.Body))
             {
-                ResponseHeaders = [.. denied.Headers.GroupBy(NameOf).Select(DenialEditOf)],
+                ResponseHeaders = [.. denied.Headers.GroupBy(ReadName).Select(ToDenialEdit)],
             };
         }
 
@@ -132,24 +132,24 @@ internal sealed class GrpcAuthorizer : Authorizer
         var allowed = response.OkResponse ?? new();
         return new Verdict.Allowed
         {
-            RequestHeaders = RequestEditsOf(allowed, request),
-            ResponseHeaders = [.. allowed.ResponseHeadersToAdd.Select(ResponseEditOf)],
-            Target = TargetOf(allowed, request),
+            RequestHeaders = BuildRequestEdits(allowed, request),
+            ResponseHeaders = [.. allowed.ResponseHeadersToAdd.Select(ToResponseEdit)],
+            Target = RewriteTarget(allowed, request),
         };
     }
 
-    private static HeaderEdit DenialEditOf(IGrouping<string, HeaderValueOption> headers) =>
-        new(HeaderAction.Set, headers.Key, headers.Select(ValueOf).ToArray());
+    private static HeaderEdit ToDenialEdit(IGrouping<string, HeaderValueOption> headers) =>
+        new(HeaderAction.Set, headers.Key, headers.Select(ReadValue).ToArray());
 
     /// <summary>
     /// A header replaces the client's header unless <c>append</c> is true, although <c>append_action</c> has the
     /// default of appending. Otherwise a client's forged value would stay in front of the service's value.
     /// </summary>
-    private static List<HeaderEdit> RequestEditsOf(OkHttpResponse allowed, RequestAttributes request)
+    private static List<HeaderEdit> BuildRequestEdits(OkHttpResponse allowed, RequestAttributes request)
     {
         var replaced = allowed
             .Headers.Where(static it => it.Append != true)
-            .Select(NameOf)
+            .Select(ReadName)
             .Concat(allowed.HeadersToRemove)
             .Select(HeaderEdit.ToCanonicalName)
             .ToHashSet();
@@ -160,12 +160,12 @@ internal sealed class GrpcAuthorizer : Authorizer
             select new HeaderEdit(HeaderAction.Remove, name),
             .. from header in allowed.Headers
             let action = header.Append == true ? HeaderAction.Append : HeaderAction.Set
-            select new HeaderEdit(action, NameOf(header), ValueOf(header)),
+            select new HeaderEdit(action, ReadName(header), ReadValue(header)),
             .. allowed.HeadersToRemove.Select(static name => new HeaderEdit(HeaderAction.Remove, name)),
         ];
     }
 
-    private static HeaderEdit ResponseEditOf(HeaderValueOption header)
+    private static HeaderEdit ToResponseEdit(HeaderValueOption header)
     {
         var action = (header.Append, header.AppendAction) switch
         {
@@ -174,18 +174,18 @@ internal sealed class GrpcAuthorizer : Authorizer
             (null, AppendAction.OverwriteIfExists) => HeaderAction.SetIfPresent,
             _ => HeaderAction.Append,
         };
-        return new HeaderEdit(action, NameOf(header), ValueOf(header));
+        return new HeaderEdit(action, ReadName(header), ReadValue(header));
     }
 
-    private static string NameOf(HeaderValueOption option) => option.Header?.Key.ToLowerInvariant() ?? "";
+    private static string ReadName(HeaderValueOption option) => option.Header?.Key.ToLowerInvariant() ?? "";
 
-    private static string ValueOf(HeaderValueOption option) =>
+    private static string ReadValue(HeaderValueOption option) =>
         option.Header is { RawValue.IsEmpty: false } header
             ? Encoding.Latin1.GetString(header.RawValue.Span)
             : Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(option.Header?.Value ?? ""));
 
     /// <summary>Names are compared as the application decodes them, so that an escape hides no parameter.</summary>
-    private static string? TargetOf(OkHttpResponse allowed, RequestAttributes request)
+    private static string? RewriteTarget(OkHttpResponse allowed, RequestAttributes request)
     {
         var added = allowed.QueryParametersToSet;
         if (added.Count + allowed.QueryParametersToRemove.Count == 0)

@@ -50,7 +50,7 @@ internal sealed class HttpAuthorizer : Authorizer
         _host = settings.AuthorizationRequest?.HeadersToAdd.LastOrDefault(IsHost)?.Value;
         _goesToService = CreateCondition(settings.AuthorizationRequest?.AllowedHeaders, "authorization");
         _setsRequestHeader = CreateCondition(response.AllowedUpstreamHeaders);
-        _setsCanonicalHeader = CreateCondition(CanonicalOf(response.AllowedUpstreamHeaders));
+        _setsCanonicalHeader = CreateCondition(Canonicalize(response.AllowedUpstreamHeaders));
         _appendsRequestHeader = CreateCondition(response.AllowedUpstreamHeadersToAppend);
         _goesToAllowedClient = CreateCondition(response.AllowedClientHeadersOnSuccess);
         _goesToDeniedClient = response.AllowedClientHeaders is null
@@ -78,7 +78,7 @@ internal sealed class HttpAuthorizer : Authorizer
 
     private async Task<Verdict> CallOnceAsync(HttpCall call, BufferedBody? body, CancellationToken cancellationToken)
     {
-        using var request = RequestOf(call, body);
+        using var request = BuildRequest(call, body);
         if (request.Headers.Host is null || (_pathPrefix.Length > 0 && CanLeavePrefix(call.Request.Path)))
         {
             return new Verdict.Denied(StatusCodes.Status400BadRequest);
@@ -91,20 +91,20 @@ internal sealed class HttpAuthorizer : Authorizer
             throw new AuthorizerException($"it responded with status {status}");
         }
 
-        var headers = HeadersOf(response);
+        var headers = ReadHeaders(response);
         if (status == StatusCodes.Status200OK)
         {
             return new Verdict.Allowed
             {
-                RequestHeaders = RequestEditsOf(headers, call.Request),
-                ResponseHeaders = EditsOf(HeaderAction.Append, headers, _goesToAllowedClient, call.Request),
+                RequestHeaders = BuildRequestEdits(headers, call.Request),
+                ResponseHeaders = BuildEdits(HeaderAction.Append, headers, _goesToAllowedClient, call.Request),
             };
         }
 
         await response.Content.LoadIntoBufferAsync(ResponseLengthMax, cancellationToken);
         return new Verdict.Denied(status, await response.Content.ReadAsByteArrayAsync(cancellationToken))
         {
-            ResponseHeaders = EditsOf(HeaderAction.Set, headers, _goesToDeniedClient, call.Request),
+            ResponseHeaders = BuildEdits(HeaderAction.Set, headers, _goesToDeniedClient, call.Request),
         };
     }
 
@@ -123,10 +123,10 @@ internal sealed class HttpAuthorizer : Authorizer
     }
 
     /// <summary>The same patterns for canonical names. A regular expression stays as it is.</summary>
-    private static ListStringMatcher CanonicalOf(ListStringMatcher? list) =>
-        new() { Patterns = { list?.Patterns.Select(CanonicalOf) ?? [] } };
+    private static ListStringMatcher Canonicalize(ListStringMatcher? list) =>
+        new() { Patterns = { list?.Patterns.Select(Canonicalize) ?? [] } };
 
-    private static StringMatcher CanonicalOf(StringMatcher pattern) =>
+    private static StringMatcher Canonicalize(StringMatcher pattern) =>
         pattern switch
         {
             { HasExact: true } => new() { Exact = HeaderEdit.ToCanonicalName(pattern.Exact) },
@@ -143,7 +143,7 @@ internal sealed class HttpAuthorizer : Authorizer
     private static bool CanLeavePrefix(string path) =>
         Uri.UnescapeDataString(path).Split('/', '\\').Any(static segment => segment.Split(';')[0] == "..");
 
-    private HttpRequestMessage RequestOf(HttpCall call, BufferedBody? body)
+    private HttpRequestMessage BuildRequest(HttpCall call, BufferedBody? body)
     {
         var headers = new HeaderDictionary();
         foreach (var (name, values) in call.Request.Headers)
@@ -185,7 +185,7 @@ internal sealed class HttpAuthorizer : Authorizer
     }
 
     /// <summary>Returns all headers of a response, with their names in lower case.</summary>
-    private static HeaderDictionary HeadersOf(HttpResponseMessage response)
+    private static HeaderDictionary ReadHeaders(HttpResponseMessage response)
     {
         var headers = new HeaderDictionary();
         foreach (var (name, values) in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated))
@@ -200,7 +200,7 @@ internal sealed class HttpAuthorizer : Authorizer
     /// The application trusts the headers that the service may set. Envoy forwards the client's value if the service
     /// omits such a header, which lets a client forge it. This proxy removes the client's value.
     /// </summary>
-    private List<HeaderEdit> RequestEditsOf(HeaderDictionary response, RequestAttributes request)
+    private List<HeaderEdit> BuildRequestEdits(HeaderDictionary response, RequestAttributes request)
     {
         var forged = request.Headers.Keys.Where(name =>
             name.ToLowerInvariant() is not ("x-forwarded-client-cert" or "x-forwarded-proto" or "x-request-id")
@@ -218,13 +218,13 @@ internal sealed class HttpAuthorizer : Authorizer
         return
         [
             .. forged.Select(static name => new HeaderEdit(HeaderAction.Remove, name)),
-            .. EditsOf(HeaderAction.Set, response, _setsRequestHeader, request),
-            .. EditsOf(HeaderAction.Append, response, _appendsRequestHeader, request),
+            .. BuildEdits(HeaderAction.Set, response, _setsRequestHeader, request),
+            .. BuildEdits(HeaderAction.Append, response, _appendsRequestHeader, request),
             .. unwanted.Concat(spellings).Select(static name => new HeaderEdit(HeaderAction.Remove, name)),
         ];
     }
 
-    private static List<HeaderEdit> EditsOf(
+    private static List<HeaderEdit> BuildEdits(
         HeaderAction action,
         HeaderDictionary response,
         TextCondition selects,

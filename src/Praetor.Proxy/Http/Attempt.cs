@@ -58,7 +58,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
         {
             Method = _call.Request.Method,
             Target = forwarding.Target,
-            Authority = forwarding.Route.Rewrite.HostOf(host.Address) ?? headers.Host.ToString(),
+            Authority = forwarding.Route.Rewrite.RewriteHost(host.Address) ?? headers.Host.ToString(),
             Headers = headers,
             Body = forwarding.Body,
             IsWebSocket = _call.IsWebSocket,
@@ -230,7 +230,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
             );
         }
 
-        var (reply, kind) = ReplyOf(failure, idle);
+        var (reply, kind) = ChooseReply(failure, idle);
         if (_hasResponse)
         {
             return AttemptOutcome.Failed(reply);
@@ -246,7 +246,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
         return budget.TryTakeRetry(isCovered) ? new(AttemptStatus.Retry) : AttemptOutcome.Failed(reply);
     }
 
-    private (LocalReply Reply, AttemptFailure? Retriable) ReplyOf(Exception failure, IdleTimeout idle)
+    private (LocalReply Reply, AttemptFailure? Retriable) ChooseReply(Exception failure, IdleTimeout idle)
     {
         var upstream = $"{host.Cluster.Destination.Description} at {host.Name}";
         if (idle.IsOver)

@@ -22,10 +22,10 @@ internal static class CallerHeader
             // An unclosed quote in the client's value would swallow this proxy's element.
             case (CertificateMode.AppendForward, true)
                 when call.Request.Header(Name) is { } earlier && HasClosedQuotes(earlier):
-                headers[Name] = $"{headers[Name]},{ElementOf(call)}";
+                headers[Name] = $"{headers[Name]},{BuildElement(call)}";
                 break;
             case (CertificateMode.AppendForward or CertificateMode.SanitizeSet, true):
-                headers[Name] = ElementOf(call);
+                headers[Name] = BuildElement(call);
                 break;
             default:
                 headers.Remove(Name);
@@ -36,21 +36,21 @@ internal static class CallerHeader
     private static bool HasClosedQuotes(string text) =>
         text.AsSpan().Count('"') % 2 == 0 && !text.Contains('\\', StringComparison.Ordinal);
 
-    private static string ElementOf(HttpCall call)
+    private static string BuildElement(HttpCall call)
     {
         if (call.Downstream.CallerHeader is not { } known || known.Item1 != call.Chain)
         {
             var details = call.Table.Settings.SetCurrentClientCertDetails ?? new Details();
             call.Downstream.CallerHeader = known = new(
                 call.Chain,
-                string.Join(';', PartsOf(call.Downstream.Identity, details).Prepend($"By={call.Chain.Tls?.OwnUri}"))
+                string.Join(';', FormatParts(call.Downstream.Identity, details).Prepend($"By={call.Chain.Tls?.OwnUri}"))
             );
         }
 
         return known.Item2;
     }
 
-    private static IEnumerable<string> PartsOf(DownstreamIdentity caller, Details details) =>
+    private static IEnumerable<string> FormatParts(DownstreamIdentity caller, Details details) =>
         new[]
         {
             $"Hash={caller.Hash}",

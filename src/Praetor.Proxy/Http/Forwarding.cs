@@ -28,7 +28,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
 
     /// <summary>The path and query string that the upstream receives.</summary>
     public string Target { get; } =
-        route.Rewrite.TargetOf(call.Request) is var target && target.StartsWith('/') ? target : "/" + target;
+        route.Rewrite.RewriteTarget(call.Request) is var target && target.StartsWith('/') ? target : "/" + target;
 
     /// <summary>Null if the request has no body.</summary>
     public RequestBody? Body { get; private set; }
@@ -73,7 +73,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         }
 
         Prepare(cluster);
-        var hash = route.Hashes.Of(call);
+        var hash = route.Hashes.Compute(call);
         try
         {
             using var budget = new RetryBudget(route.Retries, cluster, Body);

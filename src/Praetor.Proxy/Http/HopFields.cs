@@ -32,7 +32,7 @@ internal static class HopFields
 
     /// <summary>Whether a header with a comma-separated list has a token, which must be given in lower case.</summary>
     public static bool Lists(StringValues header, string token) =>
-        header.Count > 0 && TokensOf(header.ToString()).Contains(token);
+        header.Count > 0 && SplitTokens(header.ToString()).Contains(token);
 
     /// <summary>Removes all hop-by-hop headers from a response.</summary>
     public static void RemoveAll(IHeaderDictionary headers)
@@ -52,14 +52,14 @@ internal static class HopFields
     public static IEnumerable<string> NamedBy(StringValues connection) =>
         connection.Count == 0
             ? []
-            : TokensOf(connection.ToString())
+            : SplitTokens(connection.ToString())
                 .Where(static it => it is not ("upgrade" or "host" or "content-length" or "transfer-encoding" or "te"));
 
     /// <summary>
     /// The encoding with which Kestrel decodes a request header. Each byte becomes one character, so that no byte is
     /// lost.
     /// </summary>
-    public static Encoding EncodingOf(string name)
+    public static Encoding ChooseEncoding(string name)
     {
         if (name.Equals("Connection", StringComparison.OrdinalIgnoreCase))
         {
@@ -74,7 +74,7 @@ internal static class HopFields
         return name == ":authority" ? Authority : Encoding.Latin1;
     }
 
-    private static string[] TokensOf(string list) =>
+    private static string[] SplitTokens(string list) =>
         list.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>
@@ -83,7 +83,7 @@ internal static class HopFields
     /// </summary>
     private static string WithNamesKept(string value) =>
         !value.Contains(',', StringComparison.Ordinal) ? value
-        : TokensOf(value) is var tokens && tokens.Any(static it => it is "close" or "upgrade") ? $"{value},keep-alive"
+        : SplitTokens(value) is var tokens && tokens.Any(static it => it is "close" or "upgrade") ? $"{value},keep-alive"
         : string.Join(',', tokens.Where(static it => it != "keep-alive"));
 
     /// <summary>

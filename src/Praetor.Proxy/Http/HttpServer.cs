@@ -38,7 +38,7 @@ internal sealed class HttpServer
     public HttpServer(bool isHttp2, int headersKiB, ProxyLog log)
     {
         _log = log;
-        _kestrel = new KestrelServer(Options.Create(OptionsOf(isHttp2, headersKiB * 1024)), this, new KestrelLog(log));
+        _kestrel = new KestrelServer(Options.Create(BuildOptions(isHttp2, headersKiB * 1024)), this, new KestrelLog(log));
         _started = _kestrel.StartAsync(this, CancellationToken.None);
     }
 
@@ -88,7 +88,7 @@ internal sealed class HttpServer
         }
     }
 
-    private KestrelServerOptions OptionsOf(bool isHttp2, int headersLength)
+    private KestrelServerOptions BuildOptions(bool isHttp2, int headersLength)
     {
         var options = new KestrelServerOptions
         {
@@ -96,7 +96,7 @@ internal sealed class HttpServer
             // TLS is terminated before Kestrel gets the connection, but clients still send the scheme https.
             AllowAlternateSchemes = true,
             AllowHostHeaderOverride = true,
-            RequestHeaderEncodingSelector = HopFields.EncodingOf,
+            RequestHeaderEncodingSelector = HopFields.ChooseEncoding,
             ResponseHeaderEncodingSelector = static _ => Encoding.Latin1,
         };
         var limits = options.Limits;

@@ -122,7 +122,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
             && time.GetElapsedTime(began) < LingerMax
             && (
                 (drainsUpload && handed.BytesDiscarded > discarded)
-                || TcpState.Of(handed.Downstream.Connection.Socket).HasUndeliveredBytes
+                || TcpState.Read(handed.Downstream.Connection.Socket).HasUndeliveredBytes
             )
         );
     }

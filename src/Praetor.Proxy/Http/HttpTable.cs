@@ -31,7 +31,7 @@ internal sealed class HttpTable
             context.Log.Ignored("Tracing.random_sampling");
         }
 
-        Logs = AccessLogFormat.AllOf(settings.AccessLog);
+        Logs = AccessLogFormat.CompileAll(settings.AccessLog);
         IdleTimeout = settings.StreamIdleTimeout.TimeoutOr(TimeSpan.FromMinutes(5));
         HeadersKiB = Math.Clamp(settings.MaxRequestHeadersKb.Or(HeadersKiBDefault), 1, HeadersKiBMax);
         AllowsWebSockets = settings.UpgradeConfigs.Any(static it =>

@@ -44,7 +44,7 @@ internal static class IncomingRequest
     {
         var request = call.Context.Request;
         var tunnel = call.Context.Features.Get<IHttpExtendedConnectFeature>()?.Protocol;
-        var target = TargetOf(call.Context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget);
+        var target = NormalizeTarget(call.Context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget);
         call.Request = new RequestAttributes(tunnel is null ? request.Method : "GET", target, request.Headers)
         {
             Scheme = call.Chain.Tls is null ? "http" : "https",
@@ -66,7 +66,7 @@ internal static class IncomingRequest
     }
 
     /// <summary>Returns the path and the query string, even if the target is an absolute URL.</summary>
-    private static string TargetOf(string raw) =>
+    private static string NormalizeTarget(string raw) =>
         raw.StartsWith('/') || raw.Split("://", 2) is not [_, var rest] ? raw
         : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
         : "/";

@@ -82,7 +82,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
         if (call.IsGrpc)
         {
             response.ContentType = "application/grpc";
-            response.Headers.GrpcStatus = (GrpcStatus ?? GrpcStatusOf(Status)).ToString(CultureInfo.InvariantCulture);
+            response.Headers.GrpcStatus = (GrpcStatus ?? ToGrpcStatus(Status)).ToString(CultureInfo.InvariantCulture);
             response.Headers.GrpcMessage = Uri.EscapeDataString(Body)
                 .Replace("%20", " ", StringComparison.Ordinal)
                 .Replace("%3A", ":", StringComparison.Ordinal);
@@ -104,7 +104,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
     /// Maps an HTTP status as gRPC clients do:
     /// https://github.com/grpc/grpc/blob/master/doc/http-grpc-status-mapping.md.
     /// </summary>
-    private static uint GrpcStatusOf(int status) =>
+    private static uint ToGrpcStatus(int status) =>
         status switch
         {
             400 => 13,

@@ -13,8 +13,8 @@ internal sealed class RateLimitFilter(LocalRateLimit settings, TimeProvider time
     private static readonly LocalReply Rejection = LocalReply.RateLimited.Because("a request is over the rate limit");
 
     private readonly double _enforcedShare =
-        EnvoyValues.ShareOf(settings.FilterEnabled?.DefaultValue)
-        * EnvoyValues.ShareOf(settings.FilterEnforced?.DefaultValue);
+        EnvoyValues.ToFraction(settings.FilterEnabled?.DefaultValue)
+        * EnvoyValues.ToFraction(settings.FilterEnforced?.DefaultValue);
     private readonly TokenBucket? _bucket = settings.TokenBucket is { } bucket
         ? new(
             bucket.TokensPerFill.Or(1) / bucket.FillInterval.Or(TimeSpan.FromSeconds(1)).TotalSeconds,

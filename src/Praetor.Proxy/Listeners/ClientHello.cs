@@ -71,7 +71,7 @@ internal static class ClientHello
     /// <summary>
     /// Returns the SNI in lower case, or empty if the first record has none. Malformed input is safe.
     /// </summary>
-    public static string ServerNameOf(ReadOnlySpan<byte> record)
+    public static string ReadServerName(ReadOnlySpan<byte> record)
     {
         try
         {

@@ -75,15 +75,15 @@ internal sealed class ConnectionHandler(
             }
 
             downstream.RedirectedFrom = listener.RestoresDestination
-                ? OriginalDestination.Of(downstream.Connection.Socket)
+                ? OriginalDestination.Read(downstream.Connection.Socket)
                 : null;
             var needsName = listener.NeedsServerName(downstream.Destination);
             if (needsName && await ClientHello.PeekAsync(downstream.Connection, timeout.Token) is { } hello)
             {
-                downstream.ServerName = ClientHello.ServerNameOf(hello);
+                downstream.ServerName = ClientHello.ReadServerName(hello);
             }
 
-            if (listener.ChainOf(downstream.Destination, downstream.ServerName, downstream.Remote) is not { } chain)
+            if (listener.FindChain(downstream.Destination, downstream.ServerName, downstream.Remote) is not { } chain)
             {
                 var name = downstream.ServerName?.Length > 0 ? $" with the SNI {downstream.ServerName}" : "";
                 return LocalReply.NoRoute.Because(

@@ -101,7 +101,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                 return null;
             }
 
-            var chain = listeners.Listeners.GetValueOrDefault(listener)?.ChainOf(Destination, ServerName, Remote);
+            var chain = listeners.Listeners.GetValueOrDefault(listener)?.FindChain(Destination, ServerName, Remote);
             if (
                 chain is not null
                 && (chain.Http is null, chain.Tls?.OwnUri) == (before.Http is null, before.Tls?.OwnUri)
@@ -109,7 +109,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
             {
                 // A peer's intentions are removed together with its root certificates, so the default policy would
                 // otherwise apply to this client.
-                if (before.Tls?.HasDomainOf(Identity) == true && chain.Tls?.HasDomainOf(Identity) == false)
+                if (before.Tls?.IsInTrustedDomain(Identity) == true && chain.Tls?.IsInTrustedDomain(Identity) == false)
                 {
                     return "the service is no longer exported to the client's cluster";
                 }

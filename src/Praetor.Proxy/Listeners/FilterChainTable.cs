@@ -32,9 +32,9 @@ internal sealed class FilterChainTable
     public FilterChainTable(FilterChain chain, TableContext context, ListenerTable? previous)
     {
         var match = chain.FilterChainMatch ?? new FilterChainMatch();
-        (Port, Networks) = (match.DestinationPort, [.. match.PrefixRanges.Select(NetworkOf)]);
+        (Port, Networks) = (match.DestinationPort, [.. match.PrefixRanges.Select(ParseNetwork)]);
         ServerNames = [.. match.ServerNames.Select(static it => it.ToLowerInvariant())];
-        Sources = [.. match.SourcePrefixRanges.Select(NetworkOf)];
+        Sources = [.. match.SourcePrefixRanges.Select(ParseNetwork)];
         Transports = match.TransportProtocol.Length > 0 ? [match.TransportProtocol] : [];
         Tls = chain.TransportSocket is { } socket
             ? new DownstreamTls(socket, context.Tls, previous?.FindIdentity(ServerNames))
@@ -119,7 +119,7 @@ internal sealed class FilterChainTable
                 .OfType<string>()
                 .FirstOrDefault();
 
-    private static IPNetwork NetworkOf(CidrRange range) =>
+    private static IPNetwork ParseNetwork(CidrRange range) =>
         IPText.TryParseNetwork($"{range.AddressPrefix}/{range.PrefixLen ?? 0}", out var network)
             ? network
             : throw new RejectedResourceException($"the range {range} is invalid");

@@ -27,7 +27,7 @@ internal sealed class ListenerTable
     /// <exception cref="RejectedResourceException">The configuration cannot be used.</exception>
     public ListenerTable(Listener listener, TableContext context, ListenerTable? previous)
     {
-        Address = EnvoyValues.EndPointOf(listener.Address);
+        Address = EnvoyValues.ToEndPoint(listener.Address);
         SocketMode = listener.Address.Pipe is { Mode: > 0 and var mode } ? Convert.ToString(mode, 8) : "";
         var filters = listener.ListenerFilters.Select(static it => ResourceReader.Unpack(it.TypedConfig)).ToList();
 
@@ -43,7 +43,7 @@ internal sealed class ListenerTable
         _chains = [.. listener.FilterChains.Select(it => new FilterChainTable(it, context, previous))];
         _default = listener.DefaultFilterChain is { } other ? new FilterChainTable(other, context, previous) : null;
         IsInbound = listener.TrafficDirection == Envoy.Config.Core.V3.TrafficDirection.Inbound;
-        Logs = AccessLogFormat.AllOf(listener.AccessLog);
+        Logs = AccessLogFormat.CompileAll(listener.AccessLog);
         foreach (var chain in _chains.Append(_default))
         {
             if (chain?.Tls?.Identity is { } identity)
@@ -97,7 +97,7 @@ internal sealed class ListenerTable
 
     /// <summary>Null if no chain serves such a connection.</summary>
     /// <param name="serverName">The SNI in lower case. Empty for TLS without SNI, and null if no TLS was seen.</param>
-    public FilterChainTable? ChainOf(EndPoint? destination, string? serverName, EndPoint? source)
+    public FilterChainTable? FindChain(EndPoint? destination, string? serverName, EndPoint? source)
     {
         var byName = Best(
             At(destination),

@@ -16,7 +16,7 @@ internal static class OriginalDestination
     private const int Option = 80;
 
     /// <summary>Null if the connection was not redirected.</summary>
-    public static IPEndPoint? Of(Socket socket)
+    public static IPEndPoint? Read(Socket socket)
     {
         if (!OperatingSystem.IsLinux() || socket.LocalEndPoint is not IPEndPoint reported)
         {

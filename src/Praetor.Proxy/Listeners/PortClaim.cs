@@ -29,7 +29,7 @@ internal static class PortClaim
     /// </summary>
     public static Socket? Take(string proxy, EndPoint address)
     {
-        foreach (var name in NamesOf(proxy, address))
+        foreach (var name in ListNames(proxy, address))
         {
             Socket? claim = null;
             try
@@ -49,7 +49,7 @@ internal static class PortClaim
     }
 
     /// <summary>Whether a process of this user claims the address for this proxy.</summary>
-    public static bool Exists(string proxy, EndPoint address) => NamesOf(proxy, address).Any(IsHeldByThisUser);
+    public static bool Exists(string proxy, EndPoint address) => ListNames(proxy, address).Any(IsHeldByThisUser);
 
     private static bool IsHeldByThisUser(UnixDomainSocketEndPoint name)
     {
@@ -60,7 +60,7 @@ internal static class PortClaim
 #pragma warning disable RS0030 // A Unix socket needs no lookup, and this call does not block.
             probe.Connect(name);
 #pragma warning restore RS0030
-            return PeerUserOf(probe) == OwnUser();
+            return ReadPeerUser(probe) == OwnUser();
         }
         catch (SocketException)
         {
@@ -77,10 +77,10 @@ internal static class PortClaim
             SocketType.Seqpacket
         );
         own.Listen();
-        return PeerUserOf(own);
+        return ReadPeerUser(own);
     }
 
-    private static uint PeerUserOf(Socket socket)
+    private static uint ReadPeerUser(Socket socket)
     {
         // struct ucred has the process ID, the user ID and the group ID.
         Span<uint> credentials = stackalloc uint[3];
@@ -88,7 +88,7 @@ internal static class PortClaim
         return credentials[1];
     }
 
-    private static IEnumerable<UnixDomainSocketEndPoint> NamesOf(string proxy, EndPoint address)
+    private static IEnumerable<UnixDomainSocketEndPoint> ListNames(string proxy, EndPoint address)
     {
         var hash = Convert.ToHexStringLower(
             SHA256.HashData(Encoding.UTF8.GetBytes($"{proxy.Length} {proxy} {address}"))

@@ -94,8 +94,8 @@ internal static class CompiledMatchers
                 return (text, _) => text.Contains(matcher.Contains, comparison);
             case TextCase.SafeRegex:
                 // Validate the pattern by itself first. Inside the added parentheses, `a)|(b` would be valid.
-                PatternOf(matcher.SafeRegex.Regex);
-                var whole = PatternOf($"^(?:{matcher.SafeRegex.Regex})$");
+                CompilePattern(matcher.SafeRegex.Regex);
+                var whole = CompilePattern($"^(?:{matcher.SafeRegex.Regex})$");
                 return (text, request) => request is null ? whole.IsMatch(text) : whole.IsMatch(text, request.Steps);
             default:
                 throw new RejectedResourceException("a string matcher is empty");
@@ -103,7 +103,7 @@ internal static class CompiledMatchers
     }
 
     /// <summary>Compiles a pattern in RE2 syntax, which matches in linear time.</summary>
-    public static GoPattern PatternOf(string regex) =>
+    public static GoPattern CompilePattern(string regex) =>
         GoPattern.TryRead(regex, out var pattern, out var fault) ? pattern : throw new RejectedResourceException(fault);
 
     public static Func<RequestAttributes, bool> All(Func<RequestAttributes, bool>[] conditions) =>

@@ -60,16 +60,16 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
             ":path" => Target,
             ":scheme" => Scheme,
             ":authority" => Headers.Host.ToString(),
-            _ => Headers.TryGetValue(name, out var values) ? TextOf(string.Join<string?>(',', values)) : null,
+            _ => Headers.TryGetValue(name, out var values) ? DecodeText(string.Join<string?>(',', values)) : null,
         };
 
     /// <summary>The first value of a query parameter, still escaped; null if it is missing.</summary>
     public string? Parameter(string name) =>
-        Path.Length < Target.Length ? ValueOf(Target.AsSpan(Path.Length + 1), '&', name) : null;
+        Path.Length < Target.Length ? FindValue(Target.AsSpan(Path.Length + 1), '&', name) : null;
 
     /// <summary>The first value of a cookie, without quotes around it; null if it is missing.</summary>
     public string? Cookie(string name) =>
-        ValueOf(string.Join<string?>(';', Headers.Cookie), ';', name) is var value && value is ['"', .. var inner, '"']
+        FindValue(string.Join<string?>(';', Headers.Cookie), ';', name) is var value && value is ['"', .. var inner, '"']
             ? inner
             : value;
 
@@ -88,10 +88,10 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
         };
     }
 
-    private static string TextOf(string bytes) =>
+    private static string DecodeText(string bytes) =>
         Ascii.IsValid(bytes) ? bytes : Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(bytes));
 
-    private static string? ValueOf(ReadOnlySpan<char> pairs, char separator, string name)
+    private static string? FindValue(ReadOnlySpan<char> pairs, char separator, string name)
     {
         foreach (var range in pairs.Split(separator))
         {

@@ -34,7 +34,7 @@ internal sealed class AccessLogFormat
         _flags = log.Filter?.ResponseFlagFilter?.Flags.ToArray();
         if (format?.JsonFormat is { } json)
         {
-            var objectOf = NodeOf(Value.ForStruct(json));
+            var objectOf = CompileNode(Value.ForStruct(json));
             _lineOf = traffic => objectOf(traffic)?.ToJsonString(Readable) + "\n";
             return;
         }
@@ -44,44 +44,44 @@ internal sealed class AccessLogFormat
             : format?.TextFormatSource is { } source ? EnvoyValues.ReadText(source)
             : DefaultText
         );
-        _lineOf = traffic => text.Of(traffic, missing: "-");
+        _lineOf = traffic => text.Format(traffic, missing: "-");
     }
 
     /// <summary>The path of a file, or one of the two streams that <see cref="AccessLogWriter"/> names.</summary>
     public string Sink { get; }
 
     /// <exception cref="RejectedResourceException">A log has an unsupported type.</exception>
-    public static IReadOnlyList<AccessLogFormat> AllOf(IEnumerable<AccessLog> logs) =>
+    public static IReadOnlyList<AccessLogFormat> CompileAll(IEnumerable<AccessLog> logs) =>
         [.. logs.Select(static it => new AccessLogFormat(it))];
 
     /// <summary>
     /// Formats the log line, including its line ending. Returns null if the filter excludes the traffic.
     /// </summary>
-    public string? LineOf(Traffic traffic) =>
+    public string? FormatLine(Traffic traffic) =>
         _flags is null
         || (traffic.Failure is { Flag: { Length: > 0 } flag } && (_flags.Length == 0 || _flags.Contains(flag)))
             ? _lineOf(traffic)
             : null;
 
-    private static Func<Traffic, JsonNode?> NodeOf(Value format)
+    private static Func<Traffic, JsonNode?> CompileNode(Value format)
     {
         switch (format.KindCase)
         {
             case Value.KindOneofCase.StructValue:
                 var members = format
                     .StructValue.Fields.OrderBy(static it => it.Key, StringComparer.Ordinal)
-                    .Select(static it => (it.Key, ValueOf: NodeOf(it.Value)))
+                    .Select(static it => (it.Key, Evaluate: CompileNode(it.Value)))
                     .ToList();
                 return traffic => new JsonObject(
-                    members.Select(it => KeyValuePair.Create(it.Key, it.ValueOf(traffic)))
+                    members.Select(it => KeyValuePair.Create(it.Key, it.Evaluate(traffic)))
                 );
             case Value.KindOneofCase.ListValue:
-                var items = format.ListValue.Values.Select(NodeOf).ToList();
+                var items = format.ListValue.Values.Select(CompileNode).ToList();
                 return traffic => new JsonArray([.. items.Select(it => it(traffic))]);
             case Value.KindOneofCase.StringValue:
                 var text = new TrafficFormat(format.StringValue);
                 return traffic =>
-                    text.TypedOf(traffic) is var value && value is long number ? number : (JsonNode?)(value as string);
+                    text.FormatTyped(traffic) is var value && value is long number ? number : (JsonNode?)(value as string);
             case Value.KindOneofCase.NumberValue when double.IsFinite(format.NumberValue):
                 return _ => format.NumberValue;
             case Value.KindOneofCase.BoolValue:

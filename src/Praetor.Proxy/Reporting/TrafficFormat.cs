@@ -24,7 +24,7 @@ internal sealed partial class TrafficFormat
             var value =
                 found.Value == "%%"
                     ? static _ => "%"
-                    : Printable(ValueOf(found.Groups["name"].Value, found.Groups["argument"].Value));
+                    : Printable(CompileOperator(found.Groups["name"].Value, found.Groups["argument"].Value));
             _parts.Add(
                 int.TryParse(found.Groups["length"].ValueSpan, CultureInfo.InvariantCulture, out var lengthMax)
                     ? traffic =>
@@ -42,7 +42,7 @@ internal sealed partial class TrafficFormat
 
     /// <param name="missing">The text that is written for an operator without a value.</param>
     /// <param name="lengthMax">Formatting stops after the first part that takes the text over this length.</param>
-    public string Of(Traffic traffic, string missing, int lengthMax = int.MaxValue)
+    public string Format(Traffic traffic, string missing, int lengthMax = int.MaxValue)
     {
         var text = new StringBuilder();
         for (var at = 0; at < _parts.Count && text.Length <= lengthMax; at++)
@@ -57,7 +57,7 @@ internal sealed partial class TrafficFormat
     /// The value for a JSON log. A format with a single operator can yield a <see cref="long"/> or null. Any other
     /// format yields a string.
     /// </summary>
-    public object? TypedOf(Traffic traffic) => _parts is [var only] ? only(traffic) : Of(traffic, missing: "-");
+    public object? FormatTyped(Traffic traffic) => _parts is [var only] ? only(traffic) : Format(traffic, missing: "-");
 
     private void AddText(string text) => _parts.AddRange(text.Length > 0 ? [_ => text] : []);
 
@@ -71,7 +71,7 @@ internal sealed partial class TrafficFormat
                 ? string.Concat(text.Select(static it => char.IsControl(it) ? ' ' : it))
                 : value;
 
-    private static Func<Traffic, object?> ValueOf(string name, string argument) =>
+    private static Func<Traffic, object?> CompileOperator(string name, string argument) =>
         name switch
         {
             "START_TIME" => static it =>

@@ -62,7 +62,7 @@ internal sealed class TrafficMetrics
     public string Text(int openCount)
     {
         var all = _series
-            .Select(static it => (it.Key.Status, Labels: LabelsOf(it.Key), Counts: it.Value))
+            .Select(static it => (it.Key.Status, Labels: FormatLabels(it.Key), Counts: it.Value))
             .OrderBy(static it => it.Labels, StringComparer.Ordinal)
             .ToList();
         var (requests, connections) = (
@@ -113,7 +113,7 @@ internal sealed class TrafficMetrics
         }
     }
 
-    private static string LabelsOf(TrafficSeries series) =>
+    private static string FormatLabels(TrafficSeries series) =>
         $"direction=\"{series.Direction}\",source=\"{Escaped(series.Services.Source)}\",destination=\"{Escaped(series.Services.Destination)}\","
         + (series.Status is { } status ? $"status=\"{status}\"," : "")
         + $"outcome=\"{series.Outcome}\"";

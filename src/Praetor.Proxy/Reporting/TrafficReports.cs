@@ -17,11 +17,11 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
             log.Failed(failure.Flag, failure.Cause);
         }
 
-        services.Metrics.Count(SeriesOf(traffic), traffic);
+        services.Metrics.Count(IdentifySeries(traffic), traffic);
         CountCall(traffic);
         for (var at = 0; at < accessLogs.Count; at++)
         {
-            if (accessLogs[at].LineOf(traffic) is { } line)
+            if (accessLogs[at].FormatLine(traffic) is { } line)
             {
                 services.AccessLogs.Write(accessLogs[at].Sink, line);
             }
@@ -85,7 +85,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
             ? 0
             : call.Context.Response.StatusCode;
 
-    private TrafficSeries SeriesOf(Traffic traffic)
+    private TrafficSeries IdentifySeries(Traffic traffic)
     {
         var downstream = traffic.Downstream;
         var (direction, source, destination) =

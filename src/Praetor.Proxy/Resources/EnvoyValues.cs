@@ -36,7 +36,7 @@ internal static class EnvoyValues
     public static int Or(this uint? count, int fallback) => (int)Math.Min(count ?? (uint)fallback, int.MaxValue);
 
     /// <summary>Converts a percentage to a fraction, where 1 is 100%. Returns 0 if it is not set.</summary>
-    public static double ShareOf(FractionalPercent? percent) =>
+    public static double ToFraction(FractionalPercent? percent) =>
         (percent?.Numerator ?? 0)
         / percent?.Denominator switch
         {
@@ -72,7 +72,7 @@ internal static class EnvoyValues
     /// Converts an IP address or host name with a port, or a Unix socket path. A leading <c>@</c> denotes an abstract
     /// socket.
     /// </summary>
-    public static EndPoint EndPointOf(Address? address)
+    public static EndPoint ToEndPoint(Address? address)
     {
         try
         {

@@ -181,7 +181,7 @@ internal static class SupportedFields
         .ToDictionary(static words => words[0], static words => words.Skip(1).ToHashSet());
 
     /// <summary>The fields that the table lists for a message; null if the message is not listed.</summary>
-    public static IReadOnlySet<string>? Of(string fullName) =>
+    public static IReadOnlySet<string>? FindFields(string fullName) =>
         ByMessage.GetValueOrDefault(
             string.Join(
                 '.',

@@ -5,10 +5,10 @@ using Praetor.Proxy.Tls;
 namespace Praetor.Proxy.Resources;
 
 /// <summary>The dependencies for compiling the resources of one xDS response.</summary>
-/// <param name="ClusterOf">Finds the cluster that is active at the time of the call.</param>
+/// <param name="FindCluster">Finds the cluster that is active at the time of the call.</param>
 internal sealed record TableContext(
     ProxyServices Services,
     ProxyLog Log,
     TlsMaterials Tls,
-    Func<string, UpstreamCluster?> ClusterOf
+    Func<string, UpstreamCluster?> FindCluster
 );

@@ -52,7 +52,7 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
 
         foreach (var (name, format, action, keepsEmpty) in _added)
         {
-            var value = BytesOf(format.Of(traffic, missing: "", room));
+            var value = ToHeaderBytes(format.Format(traffic, missing: "", room));
             if ((room -= name.Length + value.Length) < 0)
             {
                 return;
@@ -92,7 +92,7 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
     /// Converts text to one character per UTF-8 byte, which is how headers are written. Control characters become
     /// spaces.
     /// </summary>
-    private static string BytesOf(string text) =>
+    private static string ToHeaderBytes(string text) =>
         text.AsSpan().ContainsAnyExceptInRange(' ', '~')
             ? string.Concat(Encoding.UTF8.GetBytes(text).Select(static it => it is < 0x20 or 0x7f ? ' ' : (char)it))
             : text;

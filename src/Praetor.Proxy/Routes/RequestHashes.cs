@@ -13,14 +13,14 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
 {
     private readonly (HashPolicy Policy, string? CookieAttributes)[] _policies =
     [
-        .. policies.Select(static it => (it, AttributesOf(it.Cookie))),
+        .. policies.Select(static it => (it, FormatCookieAttributes(it.Cookie))),
     ];
 
     /// <summary>
     /// Hashes a request, or returns null if no policy finds a value. It creates a missing cookie if the policy has a
     /// TTL.
     /// </summary>
-    public ulong? Of(HttpCall call)
+    public ulong? Compute(HttpCall call)
     {
         ulong? hash = null;
         foreach (var (policy, cookieAttributes) in _policies)
@@ -37,7 +37,7 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
             if (value is not null)
             {
                 // Rotated, so that two equal values do not cancel each other.
-                hash = BitOperations.RotateLeft(hash ?? 0, 1) ^ HashRing.HashOf(value);
+                hash = BitOperations.RotateLeft(hash ?? 0, 1) ^ HashRing.ComputeHash(value);
             }
 
             if (policy.Terminal && hash is not null)
@@ -65,7 +65,7 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
     /// The attributes for <c>Set-Cookie</c>; null if the proxy does not set the cookie. A TTL of zero creates a session
     /// cookie.
     /// </summary>
-    private static string? AttributesOf(HashPolicy.Types.Cookie? cookie)
+    private static string? FormatCookieAttributes(HashPolicy.Types.Cookie? cookie)
     {
         if (cookie?.Ttl is not { } time)
         {

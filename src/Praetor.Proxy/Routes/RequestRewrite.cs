@@ -10,20 +10,20 @@ namespace Praetor.Proxy.Routes;
 internal sealed class RequestRewrite(RouteMatch match, RouteAction action)
 {
     private readonly GoPattern? _pattern = action.RegexRewrite is { } rewrite
-        ? CompiledMatchers.PatternOf(rewrite.Pattern?.Regex ?? "")
+        ? CompiledMatchers.CompilePattern(rewrite.Pattern?.Regex ?? "")
         : null;
     private readonly string _prefix = Checked(action.PrefixRewrite);
     private readonly string _substitution = Checked(action.RegexRewrite?.Substitution ?? "");
     private readonly string _host = Checked(action.HostRewriteLiteral);
 
     /// <summary>The path and query string to forward. Only the matched text is replaced.</summary>
-    public string TargetOf(RequestAttributes request) =>
+    public string RewriteTarget(RequestAttributes request) =>
         _prefix.Length > 0 ? _prefix + request.Target[(match.HasPrefix ? match.Prefix.Length : request.Path.Length)..]
         : _pattern is not null ? Replaced(_pattern, request.Path) + request.Target[request.Path.Length..]
         : request.Target;
 
     /// <summary>The <c>Host</c> header for an upstream; null to keep the client's value.</summary>
-    public string? HostOf(System.Net.EndPoint upstream) =>
+    public string? RewriteHost(System.Net.EndPoint upstream) =>
         _host.Length > 0 ? _host
         : action.AutoHostRewrite == true && upstream is System.Net.DnsEndPoint named ? named.Host
         : null;

@@ -52,9 +52,9 @@ internal sealed class RetryRules(RetryPolicy policy)
                 || (status is >= 502 and <= 504 && _on.Contains("gateway-error"))
                 || (status == 409 && _on.Contains("retriable-4xx"))
                 || (_on.Contains("retriable-status-codes") && policy.RetriableStatusCodes.Contains((uint)status))
-                || (ConditionOf(grpcStatus) is { } condition && _on.Contains(condition));
+                || (ToCondition(grpcStatus) is { } condition && _on.Contains(condition));
 
-    private static string? ConditionOf(string? grpcStatus) =>
+    private static string? ToCondition(string? grpcStatus) =>
         grpcStatus switch
         {
             "1" => "cancelled",

@@ -86,7 +86,7 @@ internal sealed class RouteEntry
     /// reach it if the match itself is invalid. A gateway's routes come from the owners of many services, and one bad
     /// route must not break the others.
     /// </summary>
-    public static RouteEntry Of(Route route, VirtualHost host, TableContext context)
+    public static RouteEntry Compile(Route route, VirtualHost host, TableContext context)
     {
         try
         {

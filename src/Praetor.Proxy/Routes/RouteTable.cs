@@ -18,7 +18,7 @@ internal sealed class RouteTable
     {
         var all = (
             from host in configuration.VirtualHosts
-            let routes = host.Routes.Select(route => RouteEntry.Of(route, host, context)).ToArray()
+            let routes = host.Routes.Select(route => RouteEntry.Compile(route, host, context)).ToArray()
             from domain in host.Domains
             select (Domain: domain, Routes: routes)
         ).ToLookup(static it => it.Domain is ['*', ..] or [.., '*']);
@@ -37,7 +37,7 @@ internal sealed class RouteTable
     public RouteEntry? Find(RequestAttributes request)
     {
         var host = request.Headers.Host.ToString();
-        foreach (var route in _exact.GetValueOrDefault(host) ?? WildcardOf(host))
+        foreach (var route in _exact.GetValueOrDefault(host) ?? MatchWildcard(host))
         {
             if (route.Matches(request))
             {
@@ -48,7 +48,7 @@ internal sealed class RouteTable
         return null;
     }
 
-    private RouteEntry[] WildcardOf(ReadOnlySpan<char> host)
+    private RouteEntry[] MatchWildcard(ReadOnlySpan<char> host)
     {
         foreach (var (domain, routes) in _wildcards)
         {

@@ -46,7 +46,7 @@ internal sealed class ApiResources
         );
 
     /// <summary>Returns null until the leaf certificate and the CA roots have arrived.</summary>
-    public static ApiResources? Of(AgentService sidecar, SidecarWatches watches, ProxyLog log)
+    public static ApiResources? Build(AgentService sidecar, SidecarWatches watches, ProxyLog log)
     {
         if (
             watches is not { Leaf.Value: { } leaf, Roots.Value.Roots: { } roots }
@@ -96,15 +96,15 @@ internal sealed class ApiResources
     {
         var all = new Dictionary<string, IMessage?>
         {
-            [Application] = ClusterOf(
+            [Application] = BuildCluster(
                 Application,
                 [ApplicationAddress()],
-                TimeoutOf(_proxy.Config, "local_connect_timeout_ms", 1000)
+                ReadTimeout(_proxy.Config, "local_connect_timeout_ms", 1000)
             ),
         };
         foreach (var (upstream, watch) in _watches.Upstreams)
         {
-            all[NameOf(upstream)] = watch?.Value is { } found ? ClusterOf(upstream, found) : null;
+            all[FormatClusterName(upstream)] = watch?.Value is { } found ? BuildCluster(upstream, found) : null;
         }
 
         return all;
@@ -137,7 +137,7 @@ internal sealed class ApiResources
                         Pipe = new()
                         {
                             Path = upstream.LocalBindSocketPath,
-                            Mode = ModeOf(upstream.LocalBindSocketMode),
+                            Mode = ParseMode(upstream.LocalBindSocketMode),
                         },
                     };
             var place = address.Pipe?.Path ?? $"{address.SocketAddress.Address}:{upstream.LocalBindPort}";
@@ -146,7 +146,7 @@ internal sealed class ApiResources
                 : new Listener
                 {
                     Address = address,
-                    FilterChains = { new FilterChain { Filters = { To(NameOf(upstream)) } } },
+                    FilterChains = { new FilterChain { Filters = { To(FormatClusterName(upstream)) } } },
                 };
         }
 
@@ -237,7 +237,7 @@ internal sealed class ApiResources
         );
     }
 
-    private Cluster ClusterOf(AgentUpstream upstream, UpstreamInstances found)
+    private Cluster BuildCluster(AgentUpstream upstream, UpstreamInstances found)
     {
         var expected = _own with
         {
@@ -252,7 +252,7 @@ internal sealed class ApiResources
                 it.Service?.Port ?? 0
             )
         );
-        var cluster = ClusterOf(NameOf(upstream), addresses, TimeoutOf(upstream.Config, "connect_timeout_ms", 10_000));
+        var cluster = BuildCluster(FormatClusterName(upstream), addresses, ReadTimeout(upstream.Config, "connect_timeout_ms", 10_000));
         var sni = $"{expected.Service}.default.{expected.Datacenter}.internal.{expected.Host}";
         cluster.TransportSocket = new()
         {
@@ -261,11 +261,11 @@ internal sealed class ApiResources
         return cluster;
     }
 
-    private string NameOf(AgentUpstream upstream) =>
+    private string FormatClusterName(AgentUpstream upstream) =>
         $"{upstream.DestinationName}.default.{(upstream.Datacenter is "" ? _own.Datacenter : upstream.Datacenter)}.{(upstream.DestinationType == "prepared_query" ? "query" : "internal")}.{_own.Host}"
         + upstream.DestinationPeer;
 
-    private static Cluster ClusterOf(string name, IEnumerable<Address> addresses, Duration connectTimeout) =>
+    private static Cluster BuildCluster(string name, IEnumerable<Address> addresses, Duration connectTimeout) =>
         new()
         {
             Name = name,
@@ -293,10 +293,10 @@ internal sealed class ApiResources
             SocketAddress = new() { Address = host, PortValue = (uint)port },
         };
 
-    private static uint ModeOf(string octal) =>
+    private static uint ParseMode(string octal) =>
         octal.Length is > 0 and < 6 && octal.All(static it => it is >= '0' and <= '7') ? Convert.ToUInt32(octal, 8) : 0;
 
-    private static Duration TimeoutOf(
+    private static Duration ReadTimeout(
         IReadOnlyDictionary<string, object?>? settings,
         string key,
         int fallbackMilliseconds

@@ -137,7 +137,7 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         {
             while (await changes.Reader.ReadAsync(ended))
             {
-                if (ApiResources.Of(registration, watches, log) is { } resources)
+                if (ApiResources.Build(registration, watches, log) is { } resources)
                 {
                     Replace(tables, TypeUrls.Clusters, resources.Clusters());
                     Replace(tables, TypeUrls.Listeners, resources.Listeners());

@@ -126,7 +126,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
                     reporting =
                         response.ControlPlane?.Identifier == ProxyTraffic.ControlPlane
                             ? Calls.ReportAsync(
-                                it => SendAsync(call.RequestStream, turn, [RequestOf(it)]),
+                                it => SendAsync(call.RequestStream, turn, [BuildRequest(it)]),
                                 time,
                                 ended.Token
                             )
@@ -143,7 +143,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         }
     }
 
-    private static DeltaDiscoveryRequest RequestOf(ProxyTraffic traffic) =>
+    private static DeltaDiscoveryRequest BuildRequest(ProxyTraffic traffic) =>
         new()
         {
             TypeUrl = ProxyTraffic.TypeUrl,

@@ -73,7 +73,7 @@ internal sealed class Connection : IDisposable
         var began = time.GetTimestamp();
         while (
             !cancellationToken.IsCancellationRequested
-            && TcpState.Of(Socket).HasUndeliveredBytes
+            && TcpState.Read(Socket).HasUndeliveredBytes
             && time.GetElapsedTime(began) < DeliveryTimeMax
         )
         {

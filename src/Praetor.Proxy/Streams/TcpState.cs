@@ -19,7 +19,7 @@ internal readonly record struct TcpState(bool WasReset, bool HasUndeliveredBytes
     private const int UnacknowledgedSegmentsOffset = 24;
     private const int UnsentBytesOffset = 144;
 
-    public static TcpState Of(Socket socket)
+    public static TcpState Read(Socket socket)
     {
         if (!OperatingSystem.IsLinux() || socket.AddressFamily == AddressFamily.Unix)
         {

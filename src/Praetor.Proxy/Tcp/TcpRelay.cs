@@ -23,7 +23,7 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
     public async Task<LocalReply?> RunAsync(ProxyTables tables)
     {
         var downstream = traffic.Downstream;
-        var name = table.ClusterOf(downstream.ServerName);
+        var name = table.ChooseCluster(downstream.ServerName);
         if ((traffic.Cluster = await tables.FindClusterAsync(name, downstream.Closed)) is not { } cluster)
         {
             return LocalReply.NoCluster(name);

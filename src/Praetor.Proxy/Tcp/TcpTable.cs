@@ -16,8 +16,8 @@ internal sealed class TcpTable(TcpProxy settings, bool dialsServerName)
     /// </summary>
     public TimeSpan IdleTimeout { get; } = settings.IdleTimeout.TimeoutOr(Timeout.InfiniteTimeSpan);
 
-    public IReadOnlyList<AccessLogFormat> Logs { get; } = AccessLogFormat.AllOf(settings.AccessLog);
+    public IReadOnlyList<AccessLogFormat> Logs { get; } = AccessLogFormat.CompileAll(settings.AccessLog);
 
-    public string ClusterOf(string? serverName) =>
+    public string ChooseCluster(string? serverName) =>
         dialsServerName && serverName?.Length > 0 ? serverName : settings.Cluster;
 }

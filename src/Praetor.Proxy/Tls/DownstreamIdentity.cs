@@ -21,7 +21,7 @@ internal sealed class DownstreamIdentity
     public DownstreamIdentity(string uri, X509Certificate2? certificate)
     {
         (Uri, _certificate) = (uri, certificate);
-        (Service, Domain) = NamesOf(uri);
+        (Service, Domain) = ParseNames(uri);
     }
 
     /// <summary>A client that has presented no certificate.</summary>
@@ -52,7 +52,7 @@ internal sealed class DownstreamIdentity
     /// <summary>
     /// Extracts the service name and trust domain from a SPIFFE ID. Any other URI is returned as the name.
     /// </summary>
-    public static (string Service, string? Domain) NamesOf(string uri) =>
+    public static (string Service, string? Domain) ParseNames(string uri) =>
         SpiffeUri.TryParse(uri, out var id, out _) && id is ServiceSpiffeId service
             ? (service.Service, service.Host)
             : (uri, null);

@@ -46,26 +46,26 @@ internal sealed class DownstreamTls
                 ?? throw new RejectedResourceException("a TLS listener has no certificate");
         }
 
-        var domains = materials.DomainsOf(common);
+        var domains = materials.ReadDomains(common);
         _trust =
             context.RequireClientCertificate != true
                 ? null
-                : materials.TrustOf(common)
+                : materials.ReadTrust(common)
                     ?? domains?.Values.FirstOrDefault()
                     ?? throw new RejectedResourceException("an mTLS listener has no root certificates");
-        _trustFor = domains is null ? null : shown => DomainTrustOf(domains, shown);
-        (OwnService, OwnDomain) = DownstreamIdentity.NamesOf(OwnUri);
+        _trustFor = domains is null ? null : shown => FindDomainTrust(domains, shown);
+        (OwnService, OwnDomain) = DownstreamIdentity.ParseNames(OwnUri);
         _origins =
         [
             .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(OwnUri, out var id, out _) ? [id.Host] : [])).Select(
                 static it => $"spiffe://{it}/"
             ),
         ];
-        (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
+        (_versions, _suites) = (TlsMaterials.ChooseVersions(common.TlsParams), TlsMaterials.ChooseSuites(common.TlsParams));
 
         // Skip ALPN, which HTTP/1.1 does not need. Otherwise a client that offers only h2, such as Consul's own proxy,
         // would be rejected. Envoy continues without ALPN in that case.
-        _protocols = common.AlpnProtocols is ["http/1.1"] ? null : TlsMaterials.ProtocolsOf(common);
+        _protocols = common.AlpnProtocols is ["http/1.1"] ? null : TlsMaterials.ChooseProtocols(common);
     }
 
     /// <summary>Null if the certificates are secrets.</summary>
@@ -86,7 +86,7 @@ internal sealed class DownstreamTls
     /// <summary>
     /// Whether a client belongs to the proxy's trust domain, or to a peer whose root certificates the chain has.
     /// </summary>
-    public bool HasDomainOf(DownstreamIdentity caller) =>
+    public bool IsInTrustedDomain(DownstreamIdentity caller) =>
         Array.Exists(_origins, it => caller.Uri.StartsWith(it, StringComparison.Ordinal));
 
     /// <summary>Performs the handshake, and returns the client's identity.</summary>
@@ -150,7 +150,7 @@ internal sealed class DownstreamTls
     /// <summary>
     /// Selects the root certificates of the client's trust domain, so that no CA can vouch for another domain.
     /// </summary>
-    private static CertificateTrust? DomainTrustOf(
+    private static CertificateTrust? FindDomainTrust(
         Dictionary<string, CertificateTrust> domains,
         X509Certificate2 shown
     ) =>

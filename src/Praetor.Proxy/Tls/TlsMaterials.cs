@@ -92,7 +92,7 @@ internal sealed class TlsMaterials(Action<string> warn)
     }
 
     /// <summary>The root certificates of each trust domain; null unless the listener accepts cluster peers.</summary>
-    public Dictionary<string, CertificateTrust>? DomainsOf(CommonTlsContext context)
+    public Dictionary<string, CertificateTrust>? ReadDomains(CommonTlsContext context)
     {
         if (context.ValidationContext?.CustomValidatorConfig is not { } validator)
         {
@@ -107,14 +107,14 @@ internal sealed class TlsMaterials(Action<string> warn)
         // Envoy rejects a domain that is named twice, and agents never send such a list.
         return spiffe
             .TrustDomains.DistinctBy(static it => it.Name)
-            .ToDictionary(static it => it.Name, it => TrustOf(it.TrustBundle));
+            .ToDictionary(static it => it.Name, it => ReadTrust(it.TrustBundle));
     }
 
     /// <summary>Null if the context has no trusted CA certificates.</summary>
-    public CertificateTrust? TrustOf(CommonTlsContext context) =>
-        context.ValidationContext?.TrustedCa is { } source ? TrustOf(source) : null;
+    public CertificateTrust? ReadTrust(CommonTlsContext context) =>
+        context.ValidationContext?.TrustedCa is { } source ? ReadTrust(source) : null;
 
-    private CertificateTrust TrustOf(Envoy.Config.Core.V3.DataSource? source)
+    private CertificateTrust ReadTrust(Envoy.Config.Core.V3.DataSource? source)
     {
         var pem = EnvoyValues.ReadText(source);
         if (!_trusts.TryGetValue(pem, out var trust))
@@ -128,7 +128,7 @@ internal sealed class TlsMaterials(Action<string> warn)
 
     /// <summary>Versions before TLS 1.2 are never enabled.</summary>
 #pragma warning disable CA5397 // It takes the numbers of Envoy's versions for those of .NET.
-    public static SslProtocols VersionsOf(TlsParameters? parameters) =>
+    public static SslProtocols ChooseVersions(TlsParameters? parameters) =>
         (parameters?.TlsMinimumProtocolVersion, parameters?.TlsMaximumProtocolVersion) switch
         {
             (_, TlsParameters.Types.TlsProtocol.Tlsv10 or TlsParameters.Types.TlsProtocol.Tlsv11) =>
@@ -140,7 +140,7 @@ internal sealed class TlsMaterials(Action<string> warn)
 #pragma warning restore CA5397
 
     /// <summary>The cipher suites for TLS 1.2; null for the library's defaults.</summary>
-    public static CipherSuitesPolicy? SuitesOf(TlsParameters? parameters)
+    public static CipherSuitesPolicy? ChooseSuites(TlsParameters? parameters)
     {
         if (parameters is not { CipherSuites.Count: > 0 })
         {
@@ -152,11 +152,11 @@ internal sealed class TlsMaterials(Action<string> warn)
             throw RejectedResourceException.Unsupported("a choice of cipher suites on Windows");
         }
 
-        return CipherSuites.CreatePolicy(parameters.CipherSuites.Select(SuiteOf));
+        return CipherSuites.CreatePolicy(parameters.CipherSuites.Select(ParseSuite));
     }
 
     /// <summary>The ALPN protocols; null if there are none.</summary>
-    public static List<SslApplicationProtocol>? ProtocolsOf(CommonTlsContext context)
+    public static List<SslApplicationProtocol>? ChooseProtocols(CommonTlsContext context)
     {
         if (context.AlpnProtocols.Count == 0)
         {
@@ -171,6 +171,6 @@ internal sealed class TlsMaterials(Action<string> warn)
         throw new RejectedResourceException("a protocol for ALPN is empty or too long");
     }
 
-    private static TlsCipherSuite SuiteOf(string name) =>
-        CipherSuiteNames.SuiteOf(name) ?? throw RejectedResourceException.Unsupported($"the cipher suite {name}");
+    private static TlsCipherSuite ParseSuite(string name) =>
+        CipherSuiteNames.FindSuite(name) ?? throw RejectedResourceException.Unsupported($"the cipher suite {name}");
 }

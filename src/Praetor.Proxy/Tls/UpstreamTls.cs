@@ -37,7 +37,7 @@ internal sealed class UpstreamTls
         Identity = materials.ChooseIdentity(common, previous);
         _client = new TlsClient
         {
-            Trust = materials.TrustOf(common),
+            Trust = materials.ReadTrust(common),
             Certificate = Identity?.Certificate,
             VerifiesHost = false,
         };
@@ -66,8 +66,8 @@ internal sealed class UpstreamTls
             : throw new RejectedResourceException(
                 "a label of the SNI has more than 63 characters: shorten the name of the service or subset"
             );
-        (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
-        _protocols = TlsMaterials.ProtocolsOf(common);
+        (_versions, _suites) = (TlsMaterials.ChooseVersions(common.TlsParams), TlsMaterials.ChooseSuites(common.TlsParams));
+        _protocols = TlsMaterials.ChooseProtocols(common);
     }
 
     /// <summary>The client certificate, or null.</summary>

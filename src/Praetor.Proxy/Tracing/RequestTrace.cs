@@ -46,7 +46,7 @@ internal sealed class RequestTrace
             headers.Remove("tracestate");
         }
 
-        var server = Start(source, MethodOf(call), ActivityKind.Server, parent);
+        var server = Start(source, SanitizeMethod(call), ActivityKind.Server, parent);
         if (server is { Recorded: true })
         {
             return new RequestTrace(call, server);
@@ -65,7 +65,7 @@ internal sealed class RequestTrace
     /// <summary>Starts the client span, and names it in the request's <c>traceparent</c> header.</summary>
     public void BeginForwarding()
     {
-        _client = Start(_server.Source, MethodOf(_call), ActivityKind.Client, _server.Context);
+        _client = Start(_server.Source, SanitizeMethod(_call), ActivityKind.Client, _server.Context);
         _call.Context.Request.Headers.TraceParent = (_client ?? _server).Id;
     }
 
@@ -106,7 +106,7 @@ internal sealed class RequestTrace
     }
 
     /// <summary>A client must not choose the names of spans, which collectors index.</summary>
-    private static string MethodOf(HttpCall call) =>
+    private static string SanitizeMethod(HttpCall call) =>
         call.Request.Method
             is "GET"
                 or "HEAD"

@@ -86,6 +86,6 @@ internal sealed class Http1Exchange(
         && !cancelled.IsCancellationRequested
         && (
             host.Cluster.Dialer.Tls is null
-            || TcpState.Of(closed.Socket) is { WasReset: true } or { HasUndeliveredBytes: true }
+            || TcpState.Read(closed.Socket) is { WasReset: true } or { HasUndeliveredBytes: true }
         );
 }

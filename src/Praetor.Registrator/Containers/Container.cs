@@ -75,7 +75,7 @@ internal sealed record Container
 
     public static string Shorten(string id) => id[..Math.Min(id.Length, ShortIdLength)];
 
-    public static Container Of(EngineJson inspection)
+    public static Container FromInspection(EngineJson inspection)
     {
         var (config, state, network) = (inspection["Config"], inspection["State"], inspection["NetworkSettings"]);
         var mode = inspection["HostConfig"]["NetworkMode"].Text;
@@ -95,8 +95,8 @@ internal sealed record Container
                 ? started
                 : default,
             NetworkMode = mode,
-            Addresses = AddressesOf(network["Networks"], mode),
-            Ports = ContainerPort.AllOf(config["ExposedPorts"], network["Ports"]),
+            Addresses = ReadAddresses(network["Networks"], mode),
+            Ports = ContainerPort.ParseAll(config["ExposedPorts"], network["Ports"]),
             Labels = labels.ToDictionary(StringComparer.Ordinal),
             Settings =
             [
@@ -113,7 +113,7 @@ internal sealed record Container
     private static bool BeginsWithRegistrator(EngineJson words) =>
         words.Items.FirstOrDefault().Text.Split('/')[^1] == "registrator";
 
-    private static List<(string, string)> AddressesOf(EngineJson networks, string mode) =>
+    private static List<(string, string)> ReadAddresses(EngineJson networks, string mode) =>
         [
             .. from network in networks.Members
             let address = network.Value["IPAddress"].Text is { Length: > 0 } four

@@ -7,7 +7,7 @@ namespace Praetor.Registrator.Containers;
 internal abstract record ContainerEvent(string Id)
 {
     /// <summary>Null for an event that changes no service.</summary>
-    public static ContainerEvent? Of(EngineJson message)
+    public static ContainerEvent? Parse(EngineJson message)
     {
         var (id, attributes) = (message["Actor"]["ID"].Text, message["Actor"]["Attributes"]);
         // The action of a health event includes the result, as in "health_status: healthy".
@@ -15,14 +15,14 @@ internal abstract record ContainerEvent(string Id)
         {
             ("container", "start" or "health_status") => new Changed(id),
             ("network", "connect" or "disconnect") => new Changed(attributes["container"].Text),
-            ("container", "die") => new Ended(id, NumberOf(attributes["exitCode"])),
-            ("container", "kill") => new Signalled(id, NumberOf(attributes["signal"])),
+            ("container", "die") => new Ended(id, ParseNumber(attributes["exitCode"])),
+            ("container", "kill") => new Signalled(id, ParseNumber(attributes["signal"])),
             _ => null,
         };
         return found is { Id.Length: > 0 } ? found : null;
     }
 
-    private static int NumberOf(EngineJson text) =>
+    private static int ParseNumber(EngineJson text) =>
         int.TryParse(text.Text, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     /// <summary>The container has started, or its health or networks have changed. It must be inspected.</summary>

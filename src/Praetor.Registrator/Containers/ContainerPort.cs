@@ -21,7 +21,7 @@ internal sealed record ContainerPort(int Number, bool IsUdp)
     /// <summary>The ports in the order of their numbers, TCP first.</summary>
     /// <param name="exposed"><c>Config.ExposedPorts</c>, with names such as <c>80/tcp</c>.</param>
     /// <param name="bindings"><c>NetworkSettings.Ports</c>, with the same names.</param>
-    public static IReadOnlyList<ContainerPort> AllOf(EngineJson exposed, EngineJson bindings)
+    public static IReadOnlyList<ContainerPort> ParseAll(EngineJson exposed, EngineJson bindings)
     {
         var forwarded = bindings.Members.Select(static port => port.Name).ToHashSet(StringComparer.Ordinal);
         return

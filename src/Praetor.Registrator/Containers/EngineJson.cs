@@ -29,5 +29,5 @@ internal readonly record struct EngineJson(object? Value)
         ?? [];
 
     /// <exception cref="Foundation.Wire.JsonFormatException">The bytes are not JSON.</exception>
-    public static EngineJson Of(ReadOnlySpan<byte> response) => new(GoJson.DecodeDynamic(response));
+    public static EngineJson Parse(ReadOnlySpan<byte> response) => new(GoJson.DecodeDynamic(response));
 }

@@ -51,7 +51,7 @@ internal sealed record Comparison
             var held = Services.GetValueOrDefault(service.Id);
             if (held is null || Ownership.MayReplace(held, service, TakesOver))
             {
-                changes.AddRange(ChangesOf(service, held));
+                changes.AddRange(PlanChanges(service, held));
             }
             else
             {
@@ -82,9 +82,9 @@ internal sealed record Comparison
             _ => false,
         };
 
-    private IEnumerable<ServiceChange> ChangesOf(WantedService service, AgentService? held)
+    private IEnumerable<ServiceChange> PlanChanges(WantedService service, AgentService? held)
     {
-        var check = held is null ? null : Checks.GetValueOrDefault(ServiceChange.CheckIdOf(service.Id));
+        var check = held is null ? null : Checks.GetValueOrDefault(ServiceChange.FormatCheckId(service.Id));
         var mark = held is null ? null : ServiceMark.Find(held);
         var isSame = held is not null && service.IsSameAs(held) && (service.Check is null || check is not null);
         if (!isSame)

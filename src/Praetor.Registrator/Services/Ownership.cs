@@ -17,7 +17,7 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
     /// Podman's ID changes with each request.
     /// </summary>
     /// <param name="engine">The response to <c>GET /info</c>.</param>
-    public static string OwnerOf(EngineJson engine) =>
+    public static string BuildDefaultOwner(EngineJson engine) =>
         $"{OfEngine}{engine["Name"].Text}:{engine["DockerRootDir"].Text}";
 
     /// <summary>Returns the IDs of the containers that these services refer to.</summary>
@@ -41,7 +41,7 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
     /// </summary>
     public bool IsLeftBehind(AgentService service) =>
         ServiceMark.Find(service) is null
-        && OldHostOf(service) is { } host
+        && ParseOldHost(service) is { } host
         && (
             host == machine.HostName
             || host == machine.EngineName
@@ -62,11 +62,11 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
 
     // The host name of a container is its short ID, unless it is in the host's network.
     private static string? ContainerOfOldHost(AgentService service) =>
-        OldHostOf(service) is { Length: Container.ShortIdLength } host && host.All(char.IsAsciiHexDigitLower)
+        ParseOldHost(service) is { Length: Container.ShortIdLength } host && host.All(char.IsAsciiHexDigitLower)
             ? host
             : null;
 
-    private static string? OldHostOf(AgentService service) =>
+    private static string? ParseOldHost(AgentService service) =>
         service.Kind.Length == 0 && OldId().Match(service.ID) is { Success: true } id ? id.Groups[1].Value : null;
 
     [GeneratedRegex(@"^([^:]+):[a-zA-Z0-9][a-zA-Z0-9_.-]*:[0-9]+(?::udp)?\z")]

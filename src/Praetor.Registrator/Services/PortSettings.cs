@@ -41,7 +41,7 @@ internal sealed partial class PortSettings
     /// Splits a comma-separated list, in which <c>\,</c> is a literal comma. Returns the tags in reverse order, as
     /// gliderlabs/registrator does.
     /// </summary>
-    public static IEnumerable<string> TagsOf(string? list) =>
+    public static IEnumerable<string> ParseTags(string? list) =>
         Separator()
             .Split(list ?? "")
             .Where(static tag => tag.Length > 0)

@@ -14,5 +14,5 @@ internal abstract record ServiceChange(string Id, string Container)
     public sealed record Report(string Id, string Container, CheckResult Result) : ServiceChange(Id, Container);
 
     /// <summary>The ID that the agent gives to the only check of a service.</summary>
-    public static string CheckIdOf(string service) => $"service:{service}";
+    public static string FormatCheckId(string service) => $"service:{service}";
 }

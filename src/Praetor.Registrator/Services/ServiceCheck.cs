@@ -21,10 +21,10 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
     /// <summary>Builds the check, or returns null if the settings define none.</summary>
     /// <param name="exposed">The port inside the container.</param>
     /// <param name="target">Where the agent reaches the service.</param>
-    public static ServiceCheck? Of(PortSettings settings, Container container, int exposed, Endpoint target)
+    public static ServiceCheck? Build(PortSettings settings, Container container, int exposed, Endpoint target)
     {
-        var check = KindOf(settings, container, exposed, target);
-        var result = check is null && settings["check_docker"] is not null ? ResultOf(container) : null;
+        var check = BuildDefinition(settings, container, exposed, target);
+        var result = check is null && settings["check_docker"] is not null ? ToResult(container) : null;
         check ??= result is null ? null : new JsonObject { ["TTL"] = $"{(int)RenewalPeriod.TotalSeconds * 3}s" };
         if (check is null)
         {
@@ -38,7 +38,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
         return new ServiceCheck(check, result);
     }
 
-    private static JsonObject? KindOf(PortSettings settings, Container container, int exposed, Endpoint target)
+    private static JsonObject? BuildDefinition(PortSettings settings, Container container, int exposed, Endpoint target)
     {
         if ((Http("http", settings, target) ?? Http("https", settings, target)) is { } http)
         {
@@ -47,7 +47,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
 
         if (settings["check_cmd"] is { } command)
         {
-            return Command("check-cmd", container.ShortId, TextOf(exposed), command);
+            return Command("check-cmd", container.ShortId, FormatNumber(exposed), command);
         }
 
         if (settings["check_script"] is { } script)
@@ -92,7 +92,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
     private static string Expand(string script, Endpoint target) =>
         script
             .Replace("$SERVICE_IP", target.Address, StringComparison.Ordinal)
-            .Replace("$SERVICE_PORT", TextOf(target.Port), StringComparison.Ordinal);
+            .Replace("$SERVICE_PORT", FormatNumber(target.Port), StringComparison.Ordinal);
 
     private static JsonObject Grpc(PortSettings settings, Endpoint target)
     {
@@ -109,7 +109,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
         return check;
     }
 
-    private static CheckResult ResultOf(Container container) =>
+    private static CheckResult ToResult(Container container) =>
         container.Health switch
         {
             "" => new(HealthStatus.Passing, "The container is running and has no health check"),
@@ -125,7 +125,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
         }
     }
 
-    private static string TextOf(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
 
 /// <summary>The status and the output of a TTL check.</summary>

@@ -21,7 +21,7 @@ internal sealed record ServiceMark(string Container, string CheckDigest, string 
     public bool HasCheck => CheckDigest != NoCheck;
 
     public static ServiceMark For(Container container, ServiceCheck? check, string owner) =>
-        new(container.Id, check is null ? NoCheck : DigestOf(check.Definition.ToJsonString()), owner);
+        new(container.Id, check is null ? NoCheck : ComputeDigest(check.Definition.ToJsonString()), owner);
 
     /// <summary>Null if the service has no mark.</summary>
     public static ServiceMark? Find(AgentService service) =>
@@ -32,6 +32,6 @@ internal sealed record ServiceMark(string Container, string CheckDigest, string 
 
     public override string ToString() => $"{Container} {CheckDigest} {Owner}";
 
-    private static string DigestOf(string text) =>
+    private static string ComputeDigest(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 8);
 }

@@ -51,7 +51,7 @@ internal sealed class WantedServices
             {
                 Ignore(container, $"service on port {port.Number}");
             }
-            else if (ServiceOf(container, port, settings, ports[true].Skip(1).Any()) is not { } service)
+            else if (BuildService(container, port, settings, ports[true].Skip(1).Any()) is not { } service)
             {
                 Ignore(container, $"port {port.Number}: the container has no address");
             }
@@ -75,9 +75,9 @@ internal sealed class WantedServices
 
     private void Ignore(Container container, string reason) => Notes.Add($"ignored: {container.ShortId} {reason}");
 
-    private WantedService? ServiceOf(Container container, ContainerPort port, PortSettings settings, bool hasSeveral)
+    private WantedService? BuildService(Container container, ContainerPort port, PortSettings settings, bool hasSeveral)
     {
-        if (AddressOf(container, port, settings) is not { } address)
+        if (ChooseAddress(container, port, settings) is not { } address)
         {
             return null;
         }
@@ -92,7 +92,7 @@ internal sealed class WantedServices
 
         var endpoint = new Endpoint(address, _options.IsInternal ? port.Number : port.HostPort ?? port.Number);
         var target = address.Length > 0 ? endpoint : endpoint with { Address = _machine.NodeAddress };
-        var check = ServiceCheck.Of(settings, container, port.Number, target);
+        var check = ServiceCheck.Build(settings, container, port.Number, target);
         var name = settings["name"] ?? container.Image.Split('/')[^1].Split(':')[0];
         return new WantedService
         {
@@ -101,9 +101,9 @@ internal sealed class WantedServices
             Endpoint = endpoint,
             Tags =
             [
-                .. PortSettings.TagsOf(settings["tags"]),
-                .. PortSettings.TagsOf(container.Tags),
-                .. PortSettings.TagsOf(port.IsUdp ? "udp" : null),
+                .. PortSettings.ParseTags(settings["tags"]),
+                .. PortSettings.ParseTags(container.Tags),
+                .. PortSettings.ParseTags(port.IsUdp ? "udp" : null),
             ],
             Meta = new(settings.Meta.ToDictionary(), StringComparer.Ordinal)
             {
@@ -115,7 +115,7 @@ internal sealed class WantedServices
     }
 
     /// <summary>Empty for the node's address; null if the port cannot be reached.</summary>
-    private string? AddressOf(Container container, ContainerPort port, PortSettings settings)
+    private string? ChooseAddress(Container container, ContainerPort port, PortSettings settings)
     {
         if (container.NetworkMode.StartsWith(SharedNetwork, StringComparison.Ordinal))
         {

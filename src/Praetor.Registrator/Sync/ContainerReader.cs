@@ -63,7 +63,7 @@ internal sealed class ContainerReader(
         {
             HostName = hostName,
             EngineName = about["Name"].Text,
-            Owner = settings.Owner.Length > 0 ? settings.Owner : Ownership.OwnerOf(about),
+            Owner = settings.Owner.Length > 0 ? settings.Owner : Ownership.BuildDefaultOwner(about),
             ResolvedAddress =
                 hostName == about["Name"].Text
                     ? await ResolveAsync(hostName, stopping) ?? known?.ResolvedAddress ?? ""
@@ -116,7 +116,7 @@ internal sealed class ContainerReader(
         try
         {
             var response = await engine.GetAsync($"/containers/{Uri.EscapeDataString(id)}/json", stopping);
-            return new(id, response is { } found ? await ContainerOfAsync(found, known, stopping) : null);
+            return new(id, response is { } found ? await ParseContainerAsync(found, known, stopping) : null);
         }
         catch (Exception failure) when (failure is IOException or TemplateException)
         {
@@ -124,13 +124,13 @@ internal sealed class ContainerReader(
         }
     }
 
-    private async Task<Container> ContainerOfAsync(
+    private async Task<Container> ParseContainerAsync(
         EngineJson response,
         KnownContainers known,
         CancellationToken stopping
     )
     {
-        var container = Container.Of(response);
+        var container = Container.FromInspection(response);
         if (container.Id.Length == 0)
         {
             throw new IOException("the response has no Id");

@@ -54,10 +54,10 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
             var body = await response.Content.ReadAsByteArrayAsync(limit.Token);
             return response.StatusCode switch
             {
-                HttpStatusCode.OK => EngineJson.Of(body),
+                HttpStatusCode.OK => EngineJson.Parse(body),
                 HttpStatusCode.NotFound => null,
                 var status => throw new HttpRequestException(
-                    $"status {(int)status}: {BeginningOf(body)}",
+                    $"status {(int)status}: {DecodeBeginning(body)}",
                     inner: null,
                     status
                 ),
@@ -65,7 +65,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
         }
         catch (Exception failure) when (failure is HttpRequestException or JsonFormatException || limit.IsOver)
         {
-            throw FailureOf(path, failure);
+            throw WrapFailure(path, failure);
         }
     }
 
@@ -91,7 +91,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
             while (true)
             {
                 limit.Restart(SilenceMax);
-                if (ContainerEvent.Of(EngineJson.Of(await NextLineAsync(lines, limit.Token))) is { } happened)
+                if (ContainerEvent.Parse(EngineJson.Parse(await NextLineAsync(lines, limit.Token))) is { } happened)
                 {
                     await receive(happened);
                 }
@@ -103,14 +103,14 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
         }
         catch (Exception failure) when (failure is HttpRequestException or JsonFormatException || limit.IsOver)
         {
-            throw FailureOf(Path, failure);
+            throw WrapFailure(Path, failure);
         }
     }
 
     public void Dispose() => _http.Dispose();
 
     // The engine's errors are short, but a proxy in front of it may send a whole page.
-    private static string BeginningOf(byte[] body) =>
+    private static string DecodeBeginning(byte[] body) =>
         Encoding.UTF8.GetString(body, 0, Math.Min(body.Length, 300)).Trim();
 
     private static async Task<byte[]> NextLineAsync(PipeReader lines, CancellationToken cancellationToken)
@@ -134,7 +134,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
         }
     }
 
-    private static IOException FailureOf(string path, Exception failure)
+    private static IOException WrapFailure(string path, Exception failure)
     {
         var reason =
             failure is OperationCanceledException ? "the request timed out"

@@ -15,7 +15,7 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
     public bool UsesShell => Words is [var line] && line.Any(char.IsWhiteSpace);
 
     /// <summary>Returns null if the command is empty.</summary>
-    public static CommandSettings? Of(string[] words, TimeSpan timeout, SettingValues block) =>
+    public static CommandSettings? Create(string[] words, TimeSpan timeout, SettingValues block) =>
         words.Length == 0 || string.IsNullOrWhiteSpace(words[0])
             ? null
             : new([words[0].Trim(), .. words[1..]], timeout, block);

@@ -23,7 +23,7 @@ internal static class ExportedVariables
         ("VAULT_TLS_SERVER_NAME", "vault.ssl.server_name"),
     ];
 
-    public static IReadOnlyDictionary<string, string> Of(SettingValues values, ClientSettings consul)
+    public static IReadOnlyDictionary<string, string> Build(SettingValues values, ClientSettings consul)
     {
         var variables = WhereSet
             .Where(it => values.Has(it.Key))

@@ -53,10 +53,10 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
     private CommandSettings WithTraps()
     {
         var signals = NotificationSignals
-            .Select(SignalNames.NumberOf)
+            .Select(SignalNames.ParseNumber)
             .Append(Settings.Get<int>("exec.reload_signal"))
             .Except([0, Settings.Get<int>("exec.kill_signal")]);
-        var exits = string.Join(' ', ExitSignals.Select(SignalNames.NumberOf));
+        var exits = string.Join(' ', ExitSignals.Select(SignalNames.ParseNumber));
         return command with { Words = [$"trap exit {exits}; trap : {string.Join(' ', signals)}; {command.Words[0]}"] };
     }
 

@@ -50,7 +50,7 @@ internal static class CatalogFunctions
     {
         var text = new QueryText("catalog.services", QueryText.Services, argument);
         return new BlockingQuery(
-            NameOf("catalog.services", text.Scope),
+            FormatQueryName("catalog.services", text.Scope),
             ServerKind.Consul,
             "/v1/catalog/services",
             static json =>
@@ -79,7 +79,7 @@ internal static class CatalogFunctions
     {
         var text = new QueryText("catalog.nodes", QueryText.Nodes, argument);
         return new BlockingQuery(
-            NameOf("catalog.nodes", text.Scope),
+            FormatQueryName("catalog.nodes", text.Scope),
             ServerKind.Consul,
             "/v1/catalog/nodes",
             json =>
@@ -99,7 +99,7 @@ internal static class CatalogFunctions
 
     private static PolledQuery DatacentersQuery(bool skipsUnreachable) =>
         new(
-            NameOf("catalog.datacenters", skipsUnreachable ? "reachable" : ""),
+            FormatQueryName("catalog.datacenters", skipsUnreachable ? "reachable" : ""),
             ServerKind.Consul,
             async (servers, cancellationToken) =>
             {
@@ -156,7 +156,7 @@ internal static class CatalogFunctions
             IsShared = true,
         };
 
-    private static string NameOf(string kind, string argument) => argument.Length == 0 ? kind : $"{kind}({argument})";
+    private static string FormatQueryName(string kind, string argument) => argument.Length == 0 ? kind : $"{kind}({argument})";
 
     /// <summary>A node with its services. Without a name it is the agent's own node.</summary>
     private sealed class NodeQuery : BlockingQuery
@@ -167,10 +167,10 @@ internal static class CatalogFunctions
 
         public NodeQuery(QueryText text)
             : base(
-                NameOf("catalog.node", text["name"] + text.Scope),
+                FormatQueryName("catalog.node", text["name"] + text.Scope),
                 ServerKind.Consul,
-                Prefix + RequestPaths.OfName(text["name"]),
-                NodeOf
+                Prefix + RequestPaths.EscapeName(text["name"]),
+                ReadNode
             )
         {
             _isOwn = text["name"].Length == 0;
@@ -193,7 +193,7 @@ internal static class CatalogFunctions
             return await base.ReadAsync(servers, index, cancellationToken);
         }
 
-        private static GoStruct NodeOf(JsonElement json)
+        private static GoStruct ReadNode(JsonElement json)
         {
             var services = json.At("Services")
                 .Members()

@@ -61,7 +61,7 @@ internal static class ConsulTypes
                 "api.HealthChecks",
                 new FunctionSet().Add(
                     // all[0] is the method receiver, which is never null.
-                    new TemplateFunction("AggregatedStatus", [], static (_, all) => StatusOf((GoList)all[0]!))
+                    new TemplateFunction("AggregatedStatus", [], static (_, all) => AggregateStatus((GoList)all[0]!))
                 )
             );
 
@@ -181,7 +181,7 @@ internal static class ConsulTypes
     /// <c>maintenance</c> if one of the checks is a maintenance check, otherwise their worst status; <c>passing</c>
     /// without checks.
     /// </summary>
-    public static string StatusOf(GoList checks)
+    public static string AggregateStatus(GoList checks)
     {
         var status = "passing";
         foreach (var check in checks.Items.OfType<GoStruct>())

@@ -24,7 +24,7 @@ internal static class HealthFunctions
                 (string[] parts) =>
                     parts is [] or ["", ..] || HasNoPath(parts[0])
                         ? NoInstances
-                        : queries.Fetch(QueryOf(kind, parts)) ?? NoInstances
+                        : queries.Fetch(BuildQuery(kind, parts)) ?? NoInstances
             );
         }
 
@@ -43,7 +43,7 @@ internal static class HealthFunctions
             || !name.EnumerateRunes().All(GoUnicode.IsPrintable)
         );
 
-    private static BlockingQuery QueryOf(string kind, string[] parts)
+    private static BlockingQuery BuildQuery(string kind, string[] parts)
     {
         var argument = string.Join('|', parts);
         var isLiteral =
@@ -84,8 +84,8 @@ internal static class HealthFunctions
         return new BlockingQuery(
             $"health.{kind}({tagged}{text.Scope}|{string.Join(',', states)})",
             ServerKind.Consul,
-            $"/v1/health/{kind}/{RequestPaths.OfName(name)}",
-            json => InstancesOf(json, states, keepsOrder)
+            $"/v1/health/{kind}/{RequestPaths.EscapeName(name)}",
+            json => ReadInstances(json, states, keepsOrder)
         )
         {
             Parameters =
@@ -101,11 +101,11 @@ internal static class HealthFunctions
         };
     }
 
-    private static GoList InstancesOf(JsonElement entries, string[] states, bool keepsOrder)
+    private static GoList ReadInstances(JsonElement entries, string[] states, bool keepsOrder)
     {
         var instances = entries
             .Items()
-            .Select(InstanceOf)
+            .Select(ReadInstance)
             .Where(it => states.Contains("any") || states.Contains(it.Field<string>("Status")));
         return JsonRecords.ToList(
             ConsulTypes.Instances,
@@ -117,7 +117,7 @@ internal static class HealthFunctions
         );
     }
 
-    private static GoStruct InstanceOf(JsonElement entry)
+    private static GoStruct ReadInstance(JsonElement entry)
     {
         var (node, service) = (entry.At("Node"), entry.At("Service"));
         var checks = JsonRecords.ReadList(ConsulTypes.Checks, entry.At("Checks").Items());
@@ -134,7 +134,7 @@ internal static class HealthFunctions
             ("ServiceTaggedAddresses", service.At("TaggedAddresses")),
             ("Name", service.At("Service")),
             ("Checks", checks),
-            ("Status", ConsulTypes.StatusOf(checks))
+            ("Status", ConsulTypes.AggregateStatus(checks))
         );
     }
 }

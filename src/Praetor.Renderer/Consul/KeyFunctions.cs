@@ -15,7 +15,7 @@ internal static class KeyFunctions
 
     public static FunctionSet AddTo(FunctionSet functions, TemplateQueries queries)
     {
-        object? ValueOf(string text, bool needsValue) =>
+        object? FetchValue(string text, bool needsValue) =>
             text.Length == 0 ? null : queries.Fetch(KeyQuery(text, needsValue));
 
         GoList GetPairs(string text, bool isFlat, bool isSafe)
@@ -41,12 +41,12 @@ internal static class KeyFunctions
         }
 
         return functions
-            .Add("key", (string text) => ValueOf(text, needsValue: true) ?? "")
-            .Add("keyExists", (string text) => ValueOf(text, needsValue: false) is not null)
+            .Add("key", (string text) => FetchValue(text, needsValue: true) ?? "")
+            .Add("keyExists", (string text) => FetchValue(text, needsValue: false) is not null)
             .Add(
                 "keyOrDefault",
                 (string text, string fallback) =>
-                    ValueOf(text, needsValue: false) is string { Length: > 0 } value ? value : fallback
+                    FetchValue(text, needsValue: false) is string { Length: > 0 } value ? value : fallback
             )
             .Add("tree", (string text) => GetPairs(text, isFlat: false, isSafe: false))
             .Add("ls", (string text) => GetPairs(text, isFlat: true, isSafe: false))
@@ -55,10 +55,10 @@ internal static class KeyFunctions
     }
 
     /// <summary>The escaped path of a key's requests.</summary>
-    public static string PathOf(string key) => "/v1/kv/" + RequestPaths.Of(key.StartsWith('/') ? key[1..] : key);
+    public static string BuildPath(string key) => "/v1/kv/" + RequestPaths.Escape(key.StartsWith('/') ? key[1..] : key);
 
     /// <summary>The value of an entry, which the API gives in Base64.</summary>
-    public static byte[] BytesOf(JsonElement entry) =>
+    public static byte[] DecodeValue(JsonElement entry) =>
         entry.At("Value").IsAbsent() ? [] : entry.At("Value").GetBytesFromBase64();
 
     private static BlockingQuery KeyQuery(string argument, bool needsValue)
@@ -67,8 +67,8 @@ internal static class KeyFunctions
         return new BlockingQuery(
             $"{(needsValue ? "kv.block" : "kv.get")}({text["name"]}{text.Scope})",
             ServerKind.Consul,
-            PathOf(text["name"]),
-            static json => json.Items().Select(static entry => GoString.FromBytes(BytesOf(entry))).FirstOrDefault()
+            BuildPath(text["name"]),
+            static json => json.Items().Select(static entry => GoString.FromBytes(DecodeValue(entry))).FirstOrDefault()
         )
         {
             Parameters = text.Parameters,
@@ -103,7 +103,7 @@ internal static class KeyFunctions
                 entry,
                 ("Path", path),
                 ("Key", key),
-                ("Value", GoString.FromBytes(BytesOf(entry)))
+                ("Value", GoString.FromBytes(DecodeValue(entry)))
             )
         );
 }

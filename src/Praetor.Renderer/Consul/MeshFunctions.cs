@@ -17,7 +17,7 @@ internal static class MeshFunctions
                 "caRoots",
                 () =>
                     queries.FetchList(
-                        new BlockingQuery("connect.caroots", ServerKind.Consul, "/v1/agent/connect/ca/roots", RootsOf),
+                        new BlockingQuery("connect.caroots", ServerKind.Consul, "/v1/agent/connect/ca/roots", ReadRoots),
                         ConsulTypes.Roots
                     )
             )
@@ -39,7 +39,7 @@ internal static class MeshFunctions
                         )
             );
 
-    private static GoList RootsOf(JsonElement json) =>
+    private static GoList ReadRoots(JsonElement json) =>
         ToList(
             ConsulTypes.Roots,
             json.At("Roots")
@@ -51,7 +51,7 @@ internal static class MeshFunctions
         new(
             $"connect.caleaf({service})",
             ServerKind.Consul,
-            $"/v1/agent/connect/ca/leaf/{RequestPaths.OfName(service)}",
+            $"/v1/agent/connect/ca/leaf/{RequestPaths.EscapeName(service)}",
             static json => Record(ConsulTypes.Leaf, json)
         )
         {
@@ -61,13 +61,13 @@ internal static class MeshFunctions
     private static BlockingQuery PeeringsQuery(string argument)
     {
         var text = new QueryText("list.peering", QueryText.Peerings, argument);
-        return new BlockingQuery($"list.peerings{text.Scope}", ServerKind.Consul, "/v1/peerings", PeeringsOf)
+        return new BlockingQuery($"list.peerings{text.Scope}", ServerKind.Consul, "/v1/peerings", ReadPeerings)
         {
             Parameters = text.Parameters,
         };
     }
 
-    private static GoList PeeringsOf(JsonElement json) =>
+    private static GoList ReadPeerings(JsonElement json) =>
         ToList(
             ConsulTypes.Peerings,
             json.Items()

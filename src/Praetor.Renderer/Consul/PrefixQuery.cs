@@ -14,7 +14,7 @@ namespace Praetor.Renderer.Consul;
 /// retries and <c>-once</c> therefore behave the same with Consul and with Praetor.
 /// </remarks>
 internal sealed class PrefixQuery(string name, string prefix, Func<JsonElement, object?> decode)
-    : BlockingQuery(name, ServerKind.Consul, KeyFunctions.PathOf(prefix), decode)
+    : BlockingQuery(name, ServerKind.Consul, KeyFunctions.BuildPath(prefix), decode)
 {
     // A Consul agent gets one additional request in this time.
     private static readonly TimeSpan FallbackTime = TimeSpan.FromMinutes(1);

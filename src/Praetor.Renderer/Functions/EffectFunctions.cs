@@ -126,7 +126,7 @@ internal static class EffectFunctions
 
         try
         {
-            var (bits, owner) = (Setting.ModeOf(mode), FileOwner.Named(user, group));
+            var (bits, owner) = (Setting.ParseMode(mode), FileOwner.Named(user, group));
             path = HostPath.ResolveParents(path);
             var appends = string.Concat(flags).Contains("append", StringComparison.Ordinal);
             if (!appends && Path.GetDirectoryName(path) is { Length: > 0 } directory)
@@ -171,7 +171,7 @@ internal static class EffectFunctions
         var named = new FileInfo(path);
         var expected = Path.Combine(HostPath.Resolve(named.DirectoryName ?? "/"), named.Name);
         var file = named.LinkTarget is null ? DestinationFile.OpenPrivately(expected, mode) : null;
-        if (file is not null && (HostPath.PathOf(file.SafeFileHandle) ?? expected) == expected)
+        if (file is not null && (HostPath.ResolvePath(file.SafeFileHandle) ?? expected) == expected)
         {
             return file;
         }

@@ -34,7 +34,7 @@ internal static class GroupingFunctions
                             GoType.String,
                             ConsulTypes.Instances,
                             GetRecords(all[1]),
-                            instance => [GroupOf(instance, all[0] as string ?? "")]
+                            instance => [BuildGroupKey(instance, all[0] as string ?? "")]
                         )
                 )
             )
@@ -124,7 +124,7 @@ internal static class GroupingFunctions
     /// <param name="names">
     /// Keys of the service's meta, separated by commas. One that ends with <c>|int</c> sorts as a number.
     /// </param>
-    private static string GroupOf(GoStruct instance, string names)
+    private static string BuildGroupKey(GoStruct instance, string names)
     {
         var values = names
             .Split(',')

@@ -54,7 +54,7 @@ internal sealed class RendererFunctions
         }
     }
 
-    public FunctionSet Of(TemplateSettings template, TemplateQueries queries)
+    public FunctionSet Create(TemplateSettings template, TemplateQueries queries)
     {
         var functions = _common.All.Aggregate(new FunctionSet(), static (set, function) => set.Add(function));
         KeyFunctions.AddTo(functions, queries);
@@ -65,7 +65,7 @@ internal sealed class RendererFunctions
         new NomadFunctions(queries, _nomadNamespace).AddTo(functions);
         functions.Add(
             "file",
-            (string path) => path.Length == 0 ? "" : queries.Fetch(FileQueryOf(path.Trim(), template.Sandbox)) ?? ""
+            (string path) => path.Length == 0 ? "" : queries.Fetch(CreateFileQuery(path.Trim(), template.Sandbox)) ?? ""
         );
 
         (TemplateRun? Run, GoNamed? Value) scratch = default;
@@ -103,7 +103,7 @@ internal sealed class RendererFunctions
                 $"executeTemplate: wrong number of arguments, expected 1 or 2, but got {arguments.Length}"
             );
 
-    private static FileQuery FileQueryOf(string path, string sandbox)
+    private static FileQuery CreateFileQuery(string path, string sandbox)
     {
         try
         {

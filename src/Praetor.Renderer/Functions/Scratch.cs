@@ -25,14 +25,14 @@ internal static class Scratch
                 Method(
                     "MapSet",
                     KeysAndValue,
-                    static (map, key, rest) => Set(InnerOf(map, key), $"{rest[0]}", rest[1], replaces: true)
+                    static (map, key, rest) => Set(GetOrAddInner(map, key), $"{rest[0]}", rest[1], replaces: true)
                 )
             )
             .Add(
                 Method(
                     "MapSetX",
                     KeysAndValue,
-                    static (map, key, rest) => Set(InnerOf(map, key), $"{rest[0]}", rest[1], replaces: false)
+                    static (map, key, rest) => Set(GetOrAddInner(map, key), $"{rest[0]}", rest[1], replaces: false)
                 )
             )
             .Add(
@@ -69,7 +69,7 @@ internal static class Scratch
         return "";
     }
 
-    private static GoMap InnerOf(GoMap map, string key)
+    private static GoMap GetOrAddInner(GoMap map, string key)
     {
         Set(map, key, new GoMap(GoType.AnyMap, []), replaces: false);
         return map.Entries[key] is GoMap inner && inner.Type == GoType.AnyMap

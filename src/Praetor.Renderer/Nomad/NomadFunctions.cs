@@ -59,13 +59,13 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
             .Add("nomadVarListSafe", (string[] parts) => Variables(string.Concat(parts), isSafe: true));
 
     private BlockingQuery ServicesQuery(string argument) =>
-        new($"nomad.services({argument})", ServerKind.Nomad, "/v1/services", ServicesOf)
+        new($"nomad.services({argument})", ServerKind.Nomad, "/v1/services", ReadServices)
         {
-            Parameters = PlaceOf(new QueryText("nomad.services", ServicesGrammar, argument)),
+            Parameters = BuildScopeParameters(new QueryText("nomad.services", ServicesGrammar, argument)),
             IsShared = true,
         };
 
-    private static GoList ServicesOf(JsonElement namespaces) =>
+    private static GoList ReadServices(JsonElement namespaces) =>
         ToList(
             NomadTypes.Services,
             namespaces
@@ -87,16 +87,16 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
             $"nomad.service({argument}{QueryText.Prefixed(":", choice)})",
             ServerKind.Nomad,
             $"/v1/service/{text["name"]}",
-            json => InstancesOf(json, text["tag"])
+            json => ReadInstances(json, text["tag"])
         )
         {
-            Parameters = [.. PlaceOf(text), ("choose", choice)],
+            Parameters = [.. BuildScopeParameters(text), ("choose", choice)],
             IsShared = true,
         };
         return queries.FetchList(query, NomadTypes.Instances);
     }
 
-    private static GoList InstancesOf(JsonElement json, string tag) =>
+    private static GoList ReadInstances(JsonElement json, string tag) =>
         ToList(
             NomadTypes.Instances,
             json.Items()
@@ -109,15 +109,15 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
     private BlockingQuery VariableQuery(string argument, bool needsValue)
     {
         var text = new QueryText("nomad.var.get", VariableGrammar, argument.Trim());
-        var path = $"/v1/var/{RequestPaths.Of(text["name"].Trim('/'))}";
+        var path = $"/v1/var/{RequestPaths.Escape(text["name"].Trim('/'))}";
         return new BlockingQuery(
             $"nomad.var.{(needsValue ? "block" : "get")}({argument})",
             ServerKind.Nomad,
             path,
-            NomadTypes.ItemsOf
+            NomadTypes.ReadItems
         )
         {
-            Parameters = PlaceOf(text),
+            Parameters = BuildScopeParameters(text),
             EmptyStatus = HttpStatusCode.NotFound,
             NeedsValue = needsValue,
             IsSecret = true,
@@ -131,10 +131,10 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
             $"nomad.var.list({argument})",
             ServerKind.Nomad,
             "/v1/vars",
-            static json => ToList(NomadTypes.MetadataList, json.Items().Select(NomadTypes.MetadataOf))
+            static json => ToList(NomadTypes.MetadataList, json.Items().Select(NomadTypes.ReadMetadata))
         )
         {
-            Parameters = [.. PlaceOf(text), ("prefix", text["name"].TrimStart('/'))],
+            Parameters = [.. BuildScopeParameters(text), ("prefix", text["name"].TrimStart('/'))],
             EmptyStatus = HttpStatusCode.Forbidden,
         };
         var variables = queries.FetchList(query, NomadTypes.MetadataList);
@@ -146,7 +146,7 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
         return variables;
     }
 
-    private (string, string)[] PlaceOf(QueryText text) =>
+    private (string, string)[] BuildScopeParameters(QueryText text) =>
         [
             ("region", text["region"]),
             ("namespace", text["namespace"].Length > 0 ? text["namespace"] : defaultNamespace),

@@ -62,11 +62,11 @@ internal static class NomadTypes
             .Named(
                 "dependency.NomadVarItems",
                 new FunctionSet()
-                    .Add(Method<GoMap>("Keys", static map => GoValues.ToList(PairsOf(map).Select(static it => it.Key))))
+                    .Add(Method<GoMap>("Keys", static map => GoValues.ToList(ListPairs(map).Select(static it => it.Key))))
                     .Add(
                         Method<GoMap>(
                             "Values",
-                            static map => GoValues.ToList(PairsOf(map).Select(static it => it.Value))
+                            static map => GoValues.ToList(ListPairs(map).Select(static it => it.Value))
                         )
                     )
                     .Add(
@@ -75,7 +75,7 @@ internal static class NomadTypes
                             static map =>
                                 ToList(
                                     GoType.CreateList(Tuple),
-                                    PairsOf(map).Select(static it => new GoStruct(Tuple, [it.Key, it.Value]))
+                                    ListPairs(map).Select(static it => new GoStruct(Tuple, [it.Key, it.Value]))
                                 )
                         )
                     )
@@ -84,16 +84,16 @@ internal static class NomadTypes
                             "ItemsMap",
                             static map => new GoMap(
                                 GoType.AnyMap,
-                                PairsOf(map).Select(static it => ((object)it.Key, (object?)it.Value))
+                                ListPairs(map).Select(static it => ((object)it.Key, (object?)it.Value))
                             )
                         )
                     )
-                    .Add(Method<GoMap>("Parent", ParentOf))
+                    .Add(Method<GoMap>("Parent", FindParent))
                     .Add(
                         Method<GoMap>(
                             "Metadata",
                             static map =>
-                                ParentOf(map) is { } parent
+                                FindParent(map) is { } parent
                                     ? new GoStruct(Metadata, [.. parent.Values.Take(MetadataFields.Length)])
                                     : null
                         )
@@ -103,16 +103,16 @@ internal static class NomadTypes
     private static GoType Variable { get; } =
         Struct("*dependency.NomadVariable", [.. MetadataFields, ("Items", Items)]);
 
-    public static GoStruct MetadataOf(JsonElement json) =>
+    public static GoStruct ReadMetadata(JsonElement json) =>
         Record(
             Metadata,
             json,
-            ("CreateTime", TimeOf(json.At("CreateTime"))),
-            ("ModifyTime", TimeOf(json.At("ModifyTime")))
+            ("CreateTime", ReadTime(json.At("CreateTime"))),
+            ("ModifyTime", ReadTime(json.At("ModifyTime")))
         );
 
     /// <summary>The items of a variable; null if there is no variable.</summary>
-    public static GoMap? ItemsOf(JsonElement json)
+    public static GoMap? ReadItems(JsonElement json)
     {
         if (json.IsAbsent())
         {
@@ -125,20 +125,20 @@ internal static class NomadTypes
                 .Members()
                 .Select(static it => ((object)it.Name, (object?)new GoStruct(Item, [it.Name, it.Value.Text()])))
         );
-        Parents.Add(items, new GoStruct(Variable, [.. MetadataOf(json).Values, items]));
+        Parents.Add(items, new GoStruct(Variable, [.. ReadMetadata(json).Values, items]));
         return items;
     }
 
-    private static GoNamed TimeOf(JsonElement nanoseconds) =>
+    private static GoNamed ReadTime(JsonElement nanoseconds) =>
         TimeValues.From(
             DateTimeOffset.UnixEpoch.AddTicks(
                 nanoseconds.IsAbsent() ? 0 : nanoseconds.GetInt64() / TimeSpan.NanosecondsPerTick
             )
         );
 
-    private static GoStruct? ParentOf(GoMap items) => Parents.TryGetValue(items, out var parent) ? parent : null;
+    private static GoStruct? FindParent(GoMap items) => Parents.TryGetValue(items, out var parent) ? parent : null;
 
-    private static IEnumerable<(string Key, string Value)> PairsOf(GoMap items) =>
+    private static IEnumerable<(string Key, string Value)> ListPairs(GoMap items) =>
         items
             .Entries.Values.OfType<GoStruct>()
             .Select(static it => (it.Field<string>("Key"), it.Field<string>("Value")));

@@ -31,12 +31,12 @@ internal static partial class ErrorText
     /// <param name="stage"><c>parse</c> or <c>execute</c>.</param>
     /// <param name="failure">What went wrong, and where.</param>
     /// <param name="secrets">The values of the secret queries that the template has used.</param>
-    public static string Of(string source, string stage, TemplateException failure, IEnumerable<object?> secrets)
+    public static string Format(string source, string stage, TemplateException failure, IEnumerable<object?> secrets)
     {
         // Only the cause can contain a value, so only the cause is redacted. Otherwise a secret such as "1" would hide
         // the line number.
         var causeAt = failure.Message.IndexOf(">: ", StringComparison.Ordinal) + 1;
-        var texts = secrets.SelectMany(TextsOf).Where(static it => it.Length > 0).ToList();
+        var texts = secrets.SelectMany(CollectTexts).Where(static it => it.Length > 0).ToList();
         var (expression, cause) = (failure.Message[..causeAt], failure.Message[causeAt..]);
         var place = failure.Place is var (line, column, text)
             ? string.Create(
@@ -92,22 +92,22 @@ internal static partial class ErrorText
         return shown.ToString();
     }
 
-    private static IEnumerable<string> TextsOf(object? value) =>
+    private static IEnumerable<string> CollectTexts(object? value) =>
         GoValues.ToScalar(value) switch
         {
             string text => [text],
-            GoList list => list.Items.SelectMany(TextsOf),
+            GoList list => list.Items.SelectMany(CollectTexts),
             // A version's metadata is not secret, and redacting its numbers would hide digits in the cause.
             GoMap map => map
                 .Entries.Where(it => it.Key is not "metadata" || !map.Entries.ContainsKey("data"))
-                .SelectMany(static it => TextsOf(it.Value)),
+                .SelectMany(static it => CollectTexts(it.Value)),
             GoStruct record => record
                 .Values.Where(
                     (field, at) =>
                         SecretFields.Contains(record.Type.Fields[at].Name)
                         || (field is string pem && pem.Contains("PRIVATE KEY", StringComparison.Ordinal))
                 )
-                .SelectMany(TextsOf),
+                .SelectMany(CollectTexts),
             _ => [],
         };
 

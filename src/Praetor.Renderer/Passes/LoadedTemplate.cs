@@ -32,7 +32,7 @@ internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table
         Queries.BeginExecution();
         try
         {
-            _parsed ??= Template.Parse(settings.Text, functions.Of(settings, Queries), settings.Options);
+            _parsed ??= Template.Parse(settings.Text, functions.Create(settings, Queries), settings.Options);
             var text = _parsed.Execute(dot: null, deadline.Token);
             Queries.EndExecution();
             return Queries.Awaited.Count == 0 ? text : null;
@@ -45,7 +45,7 @@ internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table
         {
             var secrets = Queries.Used.Where(static it => it.Query.IsSecret).Select(static it => it.Value);
             throw new RendererException(
-                ErrorText.Of(settings.Name, _parsed is null ? "parse" : "execute", failure, secrets)
+                ErrorText.Format(settings.Name, _parsed is null ? "parse" : "execute", failure, secrets)
             );
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

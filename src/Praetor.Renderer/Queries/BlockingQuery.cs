@@ -47,12 +47,12 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
 
         return new Reading(response.Status == EmptyStatus ? [] : response.RequireOk().Body, response.Index)
         {
-            Filtering = FilteringOf(response, hasToken: servers.Consul.Transport.Secret.Length > 0),
+            Filtering = DescribeFiltering(response, hasToken: servers.Consul.Transport.Secret.Length > 0),
         };
     }
 
     /// <summary>The agent does not tell a client without a token that it has removed results.</summary>
-    internal string? FilteringOf(ApiResponse response, bool hasToken)
+    internal string? DescribeFiltering(ApiResponse response, bool hasToken)
     {
         if (Permission is null)
         {

@@ -38,7 +38,7 @@ internal sealed class FileQuery(string path, string sandbox)
         try
         {
             await using var file = NonBlockingFile.OpenRead(CheckedPath());
-            if (sandbox.Length > 0 && HostPath.PathOf(file.SafeFileHandle) is { } opened)
+            if (sandbox.Length > 0 && HostPath.ResolvePath(file.SafeFileHandle) is { } opened)
             {
                 // A part of the path may have become a link since it was checked.
                 InSandbox(opened);

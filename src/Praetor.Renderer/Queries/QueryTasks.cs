@@ -56,7 +56,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
 
     private async Task FollowAsync(Query query, Progress progress, CancellationToken stopping)
     {
-        var (backoff, retriesMax) = RetryOf(query.Server);
+        var (backoff, retriesMax) = ReadRetry(query.Server);
         var failures = 0;
         async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken cancellationToken)
         {
@@ -167,7 +167,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         }
     }
 
-    private (Backoff Backoff, long RetriesMax) RetryOf(ServerKind server)
+    private (Backoff Backoff, long RetriesMax) ReadRetry(ServerKind server)
     {
         var (values, block) = (servers.Settings, $"{server.ToString().ToLowerInvariant()}.retry");
         if (server == ServerKind.None || !values.Truth($"{block}.enabled"))

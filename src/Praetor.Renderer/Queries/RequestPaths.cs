@@ -13,7 +13,7 @@ internal static class RequestPaths
     /// <exception cref="TemplateException">
     /// It has the segment <c>..</c>, for which a server redirects the request, with its token, to another path.
     /// </exception>
-    public static string Of(string name) =>
+    public static string Escape(string name) =>
         name.Split('/').Contains("..") ? throw Rejection(name, "..") : GoUrl.Path(GoString.ToBytes(name));
 
     /// <summary>
@@ -21,7 +21,7 @@ internal static class RequestPaths
     /// path would read as the current directory.
     /// </summary>
     /// <exception cref="TemplateException">It has the segment <c>.</c> or <c>..</c>.</exception>
-    public static string OfName(string name) => name.Split('/').Contains(".") ? throw Rejection(name, ".") : Of(name);
+    public static string EscapeName(string name) => name.Split('/').Contains(".") ? throw Rejection(name, ".") : Escape(name);
 
     private static TemplateException Rejection(string name, string segment) =>
         new($"{GoQuote.Quote(name)} has the segment \"{segment}\", which would lead to another path");

@@ -20,7 +20,7 @@ internal sealed class Servers : IDisposable
     {
         (Settings, Time) = (values, time);
         Consul = new ApiClient(consul);
-        Nomad = new ApiTransport(ServerSettings.OfNomad(values), handler: null);
+        Nomad = new ApiTransport(ServerSettings.ForNomad(values), handler: null);
         Vault = new VaultAccess(values, time, before?.Vault);
         Blocking = (values.Duration("max_stale"), values.Duration("block_query_wait"));
     }

@@ -27,11 +27,11 @@ internal sealed class RenderSetup
         }
 
         (Flags, Values, StandardOutput, Time) = (flags, values, standardOutput, time);
-        Consul = ServerSettings.OfConsul(
+        Consul = ServerSettings.ForConsul(
             values,
             ClientEnvironment.Read(Environment.GetEnvironmentVariable, log.LogVariableIgnored)
         );
-        Exported = ExportedVariables.Of(values, Consul);
+        Exported = ExportedVariables.Build(values, Consul);
         var functions = new RendererFunctions(
             values,
             name => Exported.GetValueOrDefault(name) ?? Environment.GetEnvironmentVariable(name),
@@ -81,7 +81,7 @@ internal sealed class RenderSetup
     /// <summary>The program of exec mode; null without one.</summary>
     public CommandSettings? Child =>
         Values.Truth("exec.enabled") && !Flags.IsParseOnly
-            ? CommandSettings.Of(Values.List("exec.command"), Values.Duration("exec.timeout"), Values)
+            ? CommandSettings.Create(Values.List("exec.command"), Values.Duration("exec.timeout"), Values)
             : null;
 
     /// <inheritdoc cref="LoadedTemplate.Execute"/>

@@ -39,7 +39,7 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
         {
             var facility = values.Text("syslog.facility");
             _syslog = new Syslog(
-                SyslogFacility.NumberOf(facility) ?? throw Wrong($"invalid syslog facility: {facility}"),
+                SyslogFacility.ParseNumber(facility) ?? throw Wrong($"invalid syslog facility: {facility}"),
                 time
             )
             {
@@ -71,7 +71,7 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
         {
             Attempt(() => standardError.Write(GoString.ToBytes(line)));
             Attempt(() => _file?.Write(line));
-            Attempt(() => _syslog?.Send(Syslog.SeverityOf(logLevel), message));
+            Attempt(() => _syslog?.Send(Syslog.ToSeverity(logLevel), message));
         }
     }
 

@@ -29,7 +29,7 @@ internal sealed class SignalInbox : IDisposable
     {
         SignalDispositions.RestoreInterrupt();
         SignalDispositions.RestoreHangup();
-        Array.ForEach(Forwarded, name => Catch(SignalNames.NumberOf(name)));
+        Array.ForEach(Forwarded, name => Catch(SignalNames.ParseNumber(name)));
     }
 
     public ChannelReader<int> Received => _received.Reader;

@@ -68,7 +68,7 @@ internal sealed partial class RendererFlags
         {
             var first = settings.First();
             var kind = first.Kind == SettingKind.Boolean ? "" : first.Kind.ToString().ToLowerInvariant();
-            var help = HelpOf(first);
+            var help = FormatHelp(first);
             Add(settings.Key, kind, help, text => settings.ToList().ForEach(it => Values.Set(it.Key, it.Parse(text))));
         }
     }
@@ -110,7 +110,7 @@ internal sealed partial class RendererFlags
         }
     }
 
-    private static string HelpOf(Setting setting) =>
+    private static string FormatHelp(Setting setting) =>
         setting switch
         {
             { Default.Length: > 0 } => $"{setting.Help} The default is {setting.Default}.",

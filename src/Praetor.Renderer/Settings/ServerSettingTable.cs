@@ -253,7 +253,7 @@ internal static class ServerSettingTable
             it with
             {
                 Key = $"{server}.{it.Key}",
-                Flags = $"{Setting.FlagOf($"{server}.{it.Key}")} {it.Flags}".Trim(),
+                Flags = $"{Setting.ToFlagName($"{server}.{it.Key}")} {it.Flags}".Trim(),
             }
         );
     }

@@ -9,8 +9,8 @@ internal static class ServerSettings
     /// <param name="inherited">
     /// The settings from the Consul client's environment variables. The block overrides them one by one.
     /// </param>
-    public static ClientSettings OfConsul(SettingValues values, ClientSettings inherited) =>
-        Of("consul", values, inherited) with
+    public static ClientSettings ForConsul(SettingValues values, ClientSettings inherited) =>
+        Read("consul", values, inherited) with
         {
             Token = values.Text("consul.token"),
             TokenFile = values.Text("consul.token_file"),
@@ -21,7 +21,7 @@ internal static class ServerSettings
         };
 
     /// <summary>Omits the token, which can change and is therefore set on each request.</summary>
-    public static ClientSettings OfVault(SettingValues values)
+    public static ClientSettings ForVault(SettingValues values)
     {
         (string Name, string Value)[] headers =
         [
@@ -29,7 +29,7 @@ internal static class ServerSettings
             ("X-Vault-Namespace", values.Text("vault.namespace")),
             ("User-Agent", values.Text("vault.client_user_agent")),
         ];
-        return Of("vault", values, new ClientSettings()) with
+        return Read("vault", values, new ClientSettings()) with
         {
             HeaderPrefix = "X-Vault-",
             FollowsStandby = true,
@@ -37,8 +37,8 @@ internal static class ServerSettings
         };
     }
 
-    public static ClientSettings OfNomad(SettingValues values) =>
-        Of("nomad", values, new ClientSettings()) with
+    public static ClientSettings ForNomad(SettingValues values) =>
+        Read("nomad", values, new ClientSettings()) with
         {
             HeaderPrefix = "X-Nomad-",
             Token = values.Text("nomad.token"),
@@ -47,7 +47,7 @@ internal static class ServerSettings
                 : null,
         };
 
-    private static ClientSettings Of(string server, SettingValues values, ClientSettings inherited)
+    private static ClientSettings Read(string server, SettingValues values, ClientSettings inherited)
     {
         var address = values.Text($"{server}.address");
         var isOn = values.Get($"{server}.ssl.enabled", inherited.UseTls || values.IsOn($"{server}.ssl"));
@@ -57,8 +57,8 @@ internal static class ServerSettings
         {
             Address = address.Length == 0 && server == "consul" ? inherited.Address : address,
             UseTls = usesTls,
-            Tls = TlsOf($"{server}.ssl", values, inherited.Tls),
-            Connections = ConnectionsOf(
+            Tls = ReadTls($"{server}.ssl", values, inherited.Tls),
+            Connections = ReadConnections(
                 $"{server}.transport",
                 values,
                 usesTls || address.StartsWith("https:", StringComparison.Ordinal)
@@ -66,7 +66,7 @@ internal static class ServerSettings
         };
     }
 
-    private static ClientTlsSettings TlsOf(string block, SettingValues values, ClientTlsSettings inherited) =>
+    private static ClientTlsSettings ReadTls(string block, SettingValues values, ClientTlsSettings inherited) =>
         new()
         {
             CAFile = values.Get($"{block}.ca_cert", inherited.CAFile),
@@ -78,7 +78,7 @@ internal static class ServerSettings
             Verify = values.Get($"{block}.verify", inherited.Verify),
         };
 
-    private static ConnectionSettings ConnectionsOf(string block, SettingValues values, bool usesTls)
+    private static ConnectionSettings ReadConnections(string block, SettingValues values, bool usesTls)
     {
         var dial = values.Duration($"{block}.dial_timeout");
         var open = dial + (usesTls ? values.Duration($"{block}.tls_handshake_timeout") : TimeSpan.Zero);

@@ -75,8 +75,8 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
             SettingKind.Integer => Checked("ParseInt", text, GoNumber.ParseInteger(text, out var whole), whole),
             SettingKind.Fraction => Checked("ParseFloat", text, GoNumber.ParseFloat(text, out var share), share),
             SettingKind.Duration => ParseDuration(text),
-            SettingKind.Signal => SignalNames.NumberOf(text),
-            SettingKind.Mode => ModeOf(text),
+            SettingKind.Signal => SignalNames.ParseNumber(text),
+            SettingKind.Mode => ParseMode(text),
             SettingKind.List or SettingKind.Command => new[] { text },
             SettingKind.Wait => WaitRange.Parse(text),
             _ => text,
@@ -94,11 +94,11 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
     }
 
     /// <exception cref="FormatException">The text is not an octal number.</exception>
-    public static UnixFileMode ModeOf(string text) =>
+    public static UnixFileMode ParseMode(string text) =>
         (UnixFileMode)(Checked("ParseUint", text, GoNumber.ParseUnsigned(text, 8, out var bits), bits) & 0xfff);
 
     /// <summary>The usual flag of a key: its words with dashes, without <c>enabled</c> and <c>command</c>.</summary>
-    public static string FlagOf(string key) =>
+    public static string ToFlagName(string key) =>
         string.Join('-', key.Split('.', '_').Where(static word => word is not ("enabled" or "command")));
 
     private static T Checked<T>(string function, string text, GoNumberFault fault, T value) =>

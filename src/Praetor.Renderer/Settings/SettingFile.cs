@@ -54,9 +54,9 @@ internal sealed class SettingFile
 
     private bool TryReadEntry(ValueNode node, SettingValues values, string key, string place)
     {
-        if (values.Declared.FirstOrDefault(it => it.Key == key || OldKeyOf(it) == key) is { } setting)
+        if (values.Declared.FirstOrDefault(it => it.Key == key || GetOldKey(it) == key) is { } setting)
         {
-            values.Set(setting.Key, ValueOf(setting, node));
+            values.Set(setting.Key, ConvertValue(setting, node));
         }
         else if (place is "consul" && node is TextNode address)
         {
@@ -82,7 +82,7 @@ internal sealed class SettingFile
         return true;
     }
 
-    private static string? OldKeyOf(Setting setting) =>
+    private static string? GetOldKey(Setting setting) =>
         setting.OldName.Length == 0 ? null : setting.Key[..(setting.Key.LastIndexOf('.') + 1)] + setting.OldName;
 
     private static IEnumerable<ObjectNode> ReadBlocks(ValueNode node) =>
@@ -93,7 +93,7 @@ internal sealed class SettingFile
             _ => throw new FormatException($"expected a map, got '{node.GoKind}'"),
         };
 
-    private static object ValueOf(Setting setting, ValueNode node) =>
+    private static object ConvertValue(Setting setting, ValueNode node) =>
         (setting.Kind, node) switch
         {
             (SettingKind.Boolean, TruthNode truth) => truth.Value,
@@ -107,11 +107,11 @@ internal sealed class SettingFile
             (SettingKind.Fraction, _) => throw Mismatch("float64", node),
             (SettingKind.List, TextNode text) => text.Text.Split(',', StringSplitOptions.RemoveEmptyEntries),
             (SettingKind.List or SettingKind.Command, ListNode list) => list.Items.Select(ReadText).ToArray(),
-            (SettingKind.Wait, ListNode or ObjectNode) => WaitOf(ReadBlocks(node).LastOrDefault(ObjectNode.Empty)),
+            (SettingKind.Wait, ListNode or ObjectNode) => ReadWait(ReadBlocks(node).LastOrDefault(ObjectNode.Empty)),
             _ => setting.Parse(ReadText(node)),
         };
 
-    private static WaitRange WaitOf(ObjectNode block)
+    private static WaitRange ReadWait(ObjectNode block)
     {
         if (block.Entries.FirstOrDefault(static entry => entry.Key is not ("enabled" or "min" or "max")) is { } unknown)
         {

@@ -24,7 +24,7 @@ internal static class SettingSources
     )
     {
         var values = FromEnvironment(variable, ignored);
-        foreach (var path in flags.ConfigPaths.SelectMany(FilesOf))
+        foreach (var path in flags.ConfigPaths.SelectMany(ListFiles))
         {
             var text = new ConfigFiles().Read(path, out var reason) ?? throw Wrong($"from file: {path}: {reason}");
             values.Add(Named($"from file: {path}", () => SettingFile.Read(text)));
@@ -44,7 +44,7 @@ internal static class SettingSources
                 var name in setting.Variables.Split(' ', StringSplitOptions.RemoveEmptyEntries).AsEnumerable().Reverse()
             )
             {
-                if (ValueOf(name, setting) is { } value)
+                if (ReadVariable(name, setting) is { } value)
                 {
                     values.Set(setting.Key, value);
                 }
@@ -54,7 +54,7 @@ internal static class SettingSources
         foreach (var server in (string[])["vault", "nomad"])
         {
             var name = $"{server.ToUpperInvariant()}_SKIP_VERIFY";
-            if (ValueOf(name, new Setting(name, SettingKind.Boolean, Default: "", Help: "")) is bool skips)
+            if (ReadVariable(name, new Setting(name, SettingKind.Boolean, Default: "", Help: "")) is bool skips)
             {
                 values.Set($"{server}.ssl.verify", !skips);
             }
@@ -62,7 +62,7 @@ internal static class SettingSources
 
         return values;
 
-        object? ValueOf(string name, Setting setting)
+        object? ReadVariable(string name, Setting setting)
         {
             try
             {
@@ -77,7 +77,7 @@ internal static class SettingSources
         }
     }
 
-    private static IEnumerable<string> FilesOf(string path)
+    private static IEnumerable<string> ListFiles(string path)
     {
         try
         {

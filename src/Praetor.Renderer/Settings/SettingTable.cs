@@ -256,7 +256,7 @@ internal static class SettingTable
             },
         ];
         return settings.Select(it =>
-            isSupervised && it.Key != "exec.enabled" ? it with { Flags = Setting.FlagOf(it.Key) } : it
+            isSupervised && it.Key != "exec.enabled" ? it with { Flags = Setting.ToFlagName(it.Key) } : it
         );
     }
 

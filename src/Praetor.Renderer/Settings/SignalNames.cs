@@ -41,7 +41,7 @@ internal static class SignalNames
 
     /// <summary>Returns the signal's number, ignoring case. An empty name gives 0.</summary>
     /// <exception cref="FormatException">There is no such signal.</exception>
-    public static int NumberOf(string name)
+    public static int ParseNumber(string name)
     {
         if (name.Length == 0)
         {

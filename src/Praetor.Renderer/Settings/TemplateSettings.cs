@@ -25,11 +25,11 @@ internal sealed class TemplateSettings
         }
 
         Name = own.Text("source") is { Length: > 0 } source ? source : "(dynamic)";
-        Text = TextOf(own.Text("source"), own.Text("contents"));
+        Text = ReadText(own.Text("source"), own.Text("contents"));
         Options = new TemplateOptions
         {
-            LeftDelimiter = FirstOf(own.Text("left_delimiter"), global.Text("default_delimiters.left"), "{{"),
-            RightDelimiter = FirstOf(own.Text("right_delimiter"), global.Text("default_delimiters.right"), "}}"),
+            LeftDelimiter = ChooseFirst(own.Text("left_delimiter"), global.Text("default_delimiters.left"), "{{"),
+            RightDelimiter = ChooseFirst(own.Text("right_delimiter"), global.Text("default_delimiters.right"), "}}"),
             MissingKey = own.Truth("error_on_missing_key") ? MissingKey.Error : MissingKey.Zero,
         };
         Destination = own.Text("destination");
@@ -44,10 +44,10 @@ internal sealed class TemplateSettings
 
         var timeout = own.Get("exec.timeout", own.Duration("command_timeout"));
         Command = own.Truth("exec.enabled")
-            ? CommandSettings.Of(own.Get("exec.command", own.List("command")), timeout, own)
+            ? CommandSettings.Create(own.Get("exec.command", own.List("command")), timeout, own)
             : null;
         // A validation always needs a timeout, because a command without one is not awaited.
-        Validation = CommandSettings.Of(
+        Validation = CommandSettings.Create(
             own.Get("validate_command", global.List("validate_command")),
             timeout > TimeSpan.Zero ? timeout : TimeSpan.FromSeconds(30),
             own
@@ -94,9 +94,9 @@ internal sealed class TemplateSettings
     /// <summary>Source and destination, as messages name them.</summary>
     public override string ToString() => $"{GoQuote.Quote(Name)} => {GoQuote.Quote(Destination)}";
 
-    private static string FirstOf(params string[] texts) => texts.First(static text => text.Length > 0);
+    private static string ChooseFirst(params string[] texts) => texts.First(static text => text.Length > 0);
 
-    private static string TextOf(string source, string contents)
+    private static string ReadText(string source, string contents)
     {
         try
         {

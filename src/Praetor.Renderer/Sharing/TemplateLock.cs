@@ -27,7 +27,7 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
     private static readonly TimeSpan TtlMax = TimeSpan.FromHours(24);
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(15));
 
-    private readonly string _key = KeyOf(servers.Settings.Text("deduplicate.prefix"), text);
+    private readonly string _key = BuildKey(servers.Settings.Text("deduplicate.prefix"), text);
 
     // Only the latest responses matter.
     private readonly Channel<(string, byte[])[]> _responses = Channel.CreateBounded<(string, byte[])[]>(
@@ -41,12 +41,12 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
         new BlockingQuery(
             $"dedup({_key})",
             ServerKind.Consul,
-            KeyFunctions.PathOf(_key),
+            KeyFunctions.BuildPath(_key),
             // Ignore an entry without a session, because no process keeps it up to date.
             static json =>
                 json.Items()
                     .Select(static it =>
-                        SharedResponses.Decode(it.At("Session").Text().Length > 0 ? KeyFunctions.BytesOf(it) : [])
+                        SharedResponses.Decode(it.At("Session").Text().Length > 0 ? KeyFunctions.DecodeValue(it) : [])
                     )
                     .FirstOrDefault()
         )
@@ -113,7 +113,7 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
         "CA5351",
         Justification = "The key is consul-template's, and the digest only names the template."
     )]
-    private static string KeyOf(string prefix, string text) =>
+    private static string BuildKey(string prefix, string text) =>
         $"{prefix.Trim('/')}/{Convert.ToHexStringLower(MD5.HashData(GoString.ToBytes(text)))}/data".TrimStart('/');
 
     /// <summary>Returns when the lock is lost.</summary>

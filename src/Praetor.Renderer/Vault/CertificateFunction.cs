@@ -21,7 +21,7 @@ internal sealed class CertificateFunction(TemplateQueries queries, string destin
     public GoStruct? Call(string path, JsonObject pairs)
     {
         var name =
-            $"vault.pki({path} {SecretQuery.DigestOf(pairs)}->{destination}{(_needsMissingPart ? ", new" : "")})";
+            $"vault.pki({path} {SecretQuery.ComputeDigest(pairs)}->{destination}{(_needsMissingPart ? ", new" : "")})";
         // A later query has other arguments, for which the file's certificate was not issued.
         var query = new CertificateQuery(name, path, pairs)
         {

@@ -33,18 +33,18 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
     {
-        TimeSpan RestOf(string pem) =>
+        TimeSpan ComputeTimeLeft(string pem) =>
             PemBundle.Parse(pem).Certificates is [var leaf, ..]
                 ? servers.Vault.Times.UntilReplacement(leaf.NotBefore, leaf.NotAfter, servers.Time.GetUtcNow())
                 : TimeSpan.Zero;
 
         _pem ??=
             WrittenText() is var text && PemBundle.Parse(text).IsIssuedTo((string?)pairs["common_name"]) ? text : "";
-        if (RestOf(_pem) <= TimeSpan.Zero)
+        if (ComputeTimeLeft(_pem) <= TimeSpan.Zero)
         {
             var issued = Parse(
                 VaultAccess.GetBody(await servers.Vault.SendAsync(path, pairs, token: null, cancellationToken), path),
-                PemOf
+                BuildPem
             );
             _pem =
                 PemBundle.Parse(issued).Certificates.Count > 0
@@ -53,7 +53,7 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
             _isIssued = true;
         }
 
-        return new Reading(Encoding.UTF8.GetBytes(_pem), index + 1, LeaseTimes.Bounded(RestOf(_pem)));
+        return new Reading(Encoding.UTF8.GetBytes(_pem), index + 1, LeaseTimes.Bounded(ComputeTimeLeft(_pem)));
     }
 
     /// <summary>
@@ -89,7 +89,7 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
         }
     }
 
-    private static string PemOf(JsonElement secret)
+    private static string BuildPem(JsonElement secret)
     {
         var fields = secret.At("data");
         JsonElement[] blocks =

@@ -16,11 +16,11 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
     private static readonly TimeSpan PauseMax = TimeSpan.FromDays(48);
 
     /// <summary>The lease duration of a response, or of the token in it. Zero if there is no lease.</summary>
-    public static TimeSpan GetLease(JsonElement secret) => SecondsOf(HolderOf(secret).At("lease_duration"));
+    public static TimeSpan GetLease(JsonElement secret) => ReadSeconds(FindHolder(secret).At("lease_duration"));
 
     /// <summary>Whether the response's lease, or the token in it, can be renewed.</summary>
     public static bool IsRenewable(JsonElement secret) =>
-        HolderOf(secret).At("renewable").ValueKind == JsonValueKind.True && GetLease(secret) > TimeSpan.Zero;
+        FindHolder(secret).At("renewable").ValueKind == JsonValueKind.True && GetLease(secret) > TimeSpan.Zero;
 
     /// <summary>
     /// Whether Vault granted less than the requested duration, which means that the lease is near its maximum TTL.
@@ -44,23 +44,23 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
                 && !fields.At("ttl").IsAbsent()
             )
             {
-                return Bounded(SecondsOf(fields.At("ttl")) + PauseMin);
+                return Bounded(ReadSeconds(fields.At("ttl")) + PauseMin);
             }
 
-            lease = LifetimeOf(fields, now) ?? lease;
+            lease = ComputeLifetime(fields, now) ?? lease;
         }
 
         return UntilReading(lease == TimeSpan.Zero ? DefaultLease : lease, chance);
     }
 
-    private static TimeSpan? LifetimeOf(JsonElement fields, DateTimeOffset now)
+    private static TimeSpan? ComputeLifetime(JsonElement fields, DateTimeOffset now)
     {
-        if (!fields.At("certificate").IsAbsent() && SecondsOf(fields.At("expiration")) is { Ticks: > 0 } end)
+        if (!fields.At("certificate").IsAbsent() && ReadSeconds(fields.At("expiration")) is { Ticks: > 0 } end)
         {
             return end - (now - DateTimeOffset.UnixEpoch);
         }
 
-        if (!fields.At("secret_id").IsAbsent() && SecondsOf(fields.At("secret_id_ttl")) is { Ticks: > 0 } life)
+        if (!fields.At("secret_id").IsAbsent() && ReadSeconds(fields.At("secret_id_ttl")) is { Ticks: > 0 } life)
         {
             return life;
         }
@@ -84,11 +84,11 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
     public static TimeSpan Bounded(TimeSpan pause) =>
         TimeSpan.FromTicks(Math.Clamp(pause.Ticks, PauseMin.Ticks, PauseMax.Ticks));
 
-    private static JsonElement HolderOf(JsonElement secret) =>
+    private static JsonElement FindHolder(JsonElement secret) =>
         secret.At("auth").IsAbsent() ? secret : secret.At("auth");
 
     // The fields of a key-value secret are the user's, and may be anything.
-    private static TimeSpan SecondsOf(JsonElement number) =>
+    private static TimeSpan ReadSeconds(JsonElement number) =>
         TimeSpan.FromSeconds(
             uint.TryParse(number.ToString(), CultureInfo.InvariantCulture, out var seconds) ? seconds : 0
         );

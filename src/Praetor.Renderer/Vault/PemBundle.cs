@@ -19,8 +19,8 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
         try
         {
             return new PemBundle(
-                [.. BlocksOf(text, "CERTIFICATE").Distinct().Select(Read).OrderBy(static it => it.IsCA)],
-                BlocksOf(text, "PRIVATE KEY").FirstOrDefault()
+                [.. FindBlocks(text, "CERTIFICATE").Distinct().Select(Read).OrderBy(static it => it.IsCA)],
+                FindBlocks(text, "PRIVATE KEY").FirstOrDefault()
             );
         }
         catch (CryptographicException)
@@ -43,7 +43,7 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
     /// Finds the blocks whose label ends with <c>label</c>. PemEncoding alone finds only blocks that are surrounded by
     /// whitespace, and misses those in quotes or JSON.
     /// </summary>
-    private static IEnumerable<string> BlocksOf(string text, string label)
+    private static IEnumerable<string> FindBlocks(string text, string label)
     {
         foreach (Match match in Block().Matches(text.Replace("\\n", "\n", StringComparison.Ordinal)))
         {

@@ -56,11 +56,11 @@ internal sealed class SecretQuery : Query
     /// <param name="path">Without outer slashes.</param>
     /// <param name="pairs">What to write; null to read.</param>
     public SecretQuery(string path, JsonObject? pairs)
-        : base(pairs is null ? $"vault.read({path})" : $"vault.write({path} -> {DigestOf(pairs)})", ServerKind.Vault) =>
+        : base(pairs is null ? $"vault.read({path})" : $"vault.write({path} -> {ComputeDigest(pairs)})", ServerKind.Vault) =>
         (_path, _pairs, IsSecret) = (path, pairs, true);
 
     /// <summary>Replaces the pairs in the name of a query: the name is logged, and the pairs may be secret.</summary>
-    public static string DigestOf(JsonObject pairs) =>
+    public static string ComputeDigest(JsonObject pairs) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(pairs.ToJsonString())), 0, 8);
 
     /// <summary>
@@ -105,7 +105,7 @@ internal sealed class SecretQuery : Query
         return new Reading(body, index + 1, pause);
     }
 
-    public override object? Decode(byte[] body) => Parse(body, static json => RecordOf(Secret, json));
+    public override object? Decode(byte[] body) => Parse(body, static json => ReadRecord(Secret, json));
 
     /// <summary>
     /// Returns the new lease duration, or zero if Vault rejects the renewal. If Vault does not respond, it throws, and
@@ -141,7 +141,7 @@ internal sealed class SecretQuery : Query
     }
 
     /// <summary>Vault's JSON has the names of the fields in snake case.</summary>
-    private static GoStruct RecordOf(GoType type, JsonElement json) =>
+    private static GoStruct ReadRecord(GoType type, JsonElement json) =>
         new(
             type,
             [
@@ -149,7 +149,7 @@ internal sealed class SecretQuery : Query
                     json.At(JsonNamingPolicy.SnakeCaseLower.ConvertName(field.Name)) is var member
                     && field.Type.Kind == GoKind.Pointer
                     && !member.IsAbsent()
-                        ? RecordOf(field.Type, member)
+                        ? ReadRecord(field.Type, member)
                         : Read(field.Type, member)
                 ),
             ]

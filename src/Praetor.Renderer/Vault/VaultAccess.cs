@@ -19,7 +19,7 @@ namespace Praetor.Renderer.Vault;
 /// <param name="before">The instance from before a reload, or null at startup.</param>
 internal sealed class VaultAccess(SettingValues values, TimeProvider time, VaultAccess? before) : IDisposable
 {
-    private readonly ApiTransport _transport = new(ServerSettings.OfVault(values), handler: null);
+    private readonly ApiTransport _transport = new(ServerSettings.ForVault(values), handler: null);
 
     // Guards _token, and is held during the request, because a wrapped token can be unwrapped only once.
     private readonly AsyncSlots _turn = new(1);
@@ -42,7 +42,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         response.Status is HttpStatusCode.OK or HttpStatusCode.NoContent
             ? response.Body
             : throw new ApiException(
-                $"Error making API request to /v1/{path}. Code: {(int)response.Status}. Errors: {ErrorsOf(response)}"
+                $"Error making API request to /v1/{path}. Code: {(int)response.Status}. Errors: {FormatErrors(response)}"
             );
 
     /// <summary>Reads a path, or writes to it if there is a body. The response may have any status.</summary>
@@ -141,7 +141,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     {
         if (values.Text("vault.vault_agent_token_file") is { Length: > 0 } file)
         {
-            return TextOf(file);
+            return ReadText(file);
         }
 
         if (values.Text("vault.token") is { Length: > 0 } token)
@@ -150,7 +150,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         }
 
         var home = Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".vault-token");
-        return File.Exists(home) ? TextOf(home) : "";
+        return File.Exists(home) ? ReadText(home) : "";
     }
 
     private async Task<string> UsableTokenAsync(string given)
@@ -164,7 +164,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
 
         var account = values.Text("vault.k8s_service_account_token") is { Length: > 0 } text
             ? text
-            : TextOf(values.Text("vault.k8s_service_account_token_path"));
+            : ReadText(values.Text("vault.k8s_service_account_token_path"));
         var login = new JsonObject { ["role"] = Role, ["jwt"] = account };
         return await ExchangeAsync(
             $"auth/{values.Text("vault.k8s_service_mount_path").Trim('/')}/login",
@@ -183,7 +183,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
             ? usable
             : throw new ApiException($"/v1/{path} returned no token");
 
-    private static string TextOf(string path)
+    private static string ReadText(string path)
     {
         try
         {
@@ -195,7 +195,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         }
     }
 
-    private static string ErrorsOf(ApiResponse response) =>
+    private static string FormatErrors(ApiResponse response) =>
         response.Body is [(byte)'{', ..]
             ? JsonRecords.Parse(
                 response.Body,

@@ -19,7 +19,7 @@ internal static class VaultFunctions
                 (string[] all) =>
                     all is [{ Length: > 0 } path, .. var pairs]
                         ? queries.Fetch(
-                            new SecretQuery(PathOf("vault.read", path), pairs.Length == 0 ? null : PairsOf(pairs))
+                            new SecretQuery(ParsePath("vault.read", path), pairs.Length == 0 ? null : ParsePairs(pairs))
                         )
                         : null
             )
@@ -28,23 +28,23 @@ internal static class VaultFunctions
                 (string path) =>
                     path.Length == 0
                         ? GoValues.ToList([])
-                        : queries.FetchList(ListQuery(PathOf("vault.list", path)), GoType.StringList)
+                        : queries.FetchList(ListQuery(ParsePath("vault.list", path)), GoType.StringList)
             )
             .Add(
                 "pkiCert",
                 (string[] all) =>
                     all is [{ Length: > 0 } path, .. var pairs]
-                        ? certificates.Call(PathOf("vault.pki", path), PairsOf(pairs))
+                        ? certificates.Call(ParsePath("vault.pki", path), ParsePairs(pairs))
                         : null
             );
 
-    private static string PathOf(string kind, string text) =>
-        text.Trim().Trim('/') is var path && RequestPaths.Of(path.Split('?')[0]).Length > 0
+    private static string ParsePath(string kind, string text) =>
+        text.Trim().Trim('/') is var path && RequestPaths.Escape(path.Split('?')[0]).Length > 0
             ? path
             : throw new TemplateException($"{kind}: invalid format: {GoQuote.Quote(text)}");
 
     /// <summary>Sorts the pairs by key, so that equal sets of pairs share one query.</summary>
-    private static JsonObject PairsOf(string[] texts)
+    private static JsonObject ParsePairs(string[] texts)
     {
         var pairs = new SortedList<string, JsonNode?>(StringComparer.Ordinal);
         foreach (var text in texts.Where(static it => it.Length > 0))

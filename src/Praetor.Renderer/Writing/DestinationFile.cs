@@ -87,7 +87,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
         Read() is { } present
         && present.AsSpan().SequenceEqual(content)
         && !File.Exists(Previous)
-        && FileOwner.Of(Target) is var owner
+        && FileOwner.Read(Target) is var owner
         && (OperatingSystem.IsWindows() || WantedOwner().Or(owner) == owner);
 
     /// <summary>
@@ -238,7 +238,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
     {
         try
         {
-            FileOwner.Of(Target).Give(file.SafeFileHandle);
+            FileOwner.Read(Target).Give(file.SafeFileHandle);
         }
         catch (IOException)
         {

@@ -10,17 +10,17 @@ internal static class LineDiff
 {
     // DiffPlex's own chunkers also end a line at a carriage return, and its renderer does not mark a missing final
     // newline. This class therefore splits the lines and prints the hunks itself.
-    private static readonly CustomFunctionChunker Lines = new(LinesOf);
+    private static readonly CustomFunctionChunker Lines = new(SplitLines);
 
     /// <summary>Returns an empty string if the texts are equal.</summary>
-    public static string Of(string before, string after)
+    public static string Compute(string before, string after)
     {
         var diff = Differ.Instance.CreateDiffs(before, after, ignoreWhiteSpace: false, ignoreCase: false, Lines);
         var hunks = new StringBuilder();
         foreach (var block in diff.DiffBlocks)
         {
-            var removed = RangeOf(block.DeleteStartA, block.DeleteCountA);
-            var added = RangeOf(block.InsertStartB, block.InsertCountB);
+            var removed = FormatRange(block.DeleteStartA, block.DeleteCountA);
+            var added = FormatRange(block.InsertStartB, block.InsertCountB);
             hunks.Append(CultureInfo.InvariantCulture, $"@@ -{removed} +{added} @@\n");
             Append(hunks, '-', diff.PiecesOld.Skip(block.DeleteStartA).Take(block.DeleteCountA));
             Append(hunks, '+', diff.PiecesNew.Skip(block.InsertStartB).Take(block.InsertCountB));
@@ -29,7 +29,7 @@ internal static class LineDiff
         return hunks.ToString();
     }
 
-    private static string[] LinesOf(string text)
+    private static string[] SplitLines(string text)
     {
         var parts = text.Split('\n');
         return
@@ -40,7 +40,7 @@ internal static class LineDiff
     }
 
     // Lines are numbered from 1. An empty range has the number of the line before it.
-    private static string RangeOf(int start, int count) =>
+    private static string FormatRange(int start, int count) =>
         string.Create(CultureInfo.InvariantCulture, $"{start + Math.Sign(count)},{count}");
 
     private static void Append(StringBuilder hunks, char sign, IEnumerable<string> lines)

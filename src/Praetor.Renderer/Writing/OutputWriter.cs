@@ -95,7 +95,7 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
             standardOutput.Write(
                 GoString.ToBytes(
                     flags.ShowsDiff
-                        ? $"--- {path}\n+++ {path}\n{LineDiff.Of(GoString.FromBytes(file.Read()), text)}"
+                        ? $"--- {path}\n+++ {path}\n{LineDiff.Compute(GoString.FromBytes(file.Read()), text)}"
                         : $"> {path}\n{text}"
                 )
             );

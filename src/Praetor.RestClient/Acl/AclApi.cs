@@ -62,7 +62,7 @@ public sealed class AclApi
     {
         var request = ApiRequest.Put(
             "/v1/acl/bootstrap",
-            secret.Length == 0 ? null : BodyOf(("BootstrapSecret", secret))
+            secret.Length == 0 ? null : EncodeBody(("BootstrapSecret", secret))
         );
         return (await _transport.SendAsync(request, cancellationToken)).Record<AclBootstrapToken>().Value.Token;
     }
@@ -72,7 +72,7 @@ public sealed class AclApi
     /// </summary>
     public Task<AclToken> CloneTokenAsync(string accessor, string description, CancellationToken cancellationToken) =>
         Tokens.SendAsync(
-            ApiRequest.Put(Tokens.GetPath(accessor) + "/clone", BodyOf(("Description", description))),
+            ApiRequest.Put(Tokens.GetPath(accessor) + "/clone", EncodeBody(("Description", description))),
             cancellationToken
         );
 
@@ -134,10 +134,10 @@ public sealed class AclApi
     /// <summary>Sets a token that the agent uses itself; an empty secret removes it.</summary>
     public async Task SetAgentTokenAsync(string kind, string secret, CancellationToken cancellationToken)
     {
-        var request = ApiRequest.Put("/v1/agent/token/" + GoUrl.Segment(kind), BodyOf(("Token", secret)));
+        var request = ApiRequest.Put("/v1/agent/token/" + GoUrl.Segment(kind), EncodeBody(("Token", secret)));
         (await _transport.SendAsync(request, cancellationToken)).RequireOk();
     }
 
-    private static byte[] BodyOf((string Name, string Value) member) =>
+    private static byte[] EncodeBody((string Name, string Value) member) =>
         Encoding.UTF8.GetBytes($$"""{"{{member.Name}}":"{{JsonEncodedText.Encode(member.Value, GoJson.Encoder)}}"}""");
 }

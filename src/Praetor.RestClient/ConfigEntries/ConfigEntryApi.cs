@@ -110,7 +110,7 @@ public sealed class ConfigEntryApi
     /// <returns>False if the check-and-set failed.</returns>
     public async Task<bool> DeleteAsync(string kind, string name, ulong? index, CancellationToken cancellationToken)
     {
-        var request = WithIndex(new ApiRequest(HttpMethod.Delete, PathOf(kind, name)), index);
+        var request = WithIndex(new ApiRequest(HttpMethod.Delete, BuildPath(kind, name)), index);
         var response = await _transport.SendAsync(request, cancellationToken);
         return response.SaysTrue() || index is null;
     }
@@ -120,9 +120,9 @@ public sealed class ConfigEntryApi
         string name,
         ReadOptions options,
         CancellationToken cancellationToken
-    ) => _transport.SendAsync(ApiRequest.Get(PathOf(kind, name), options), cancellationToken);
+    ) => _transport.SendAsync(ApiRequest.Get(BuildPath(kind, name), options), cancellationToken);
 
-    private static string PathOf(string kind, string name) => $"/v1/config/{GoUrl.Segment(kind)}/{GoUrl.Segment(name)}";
+    private static string BuildPath(string kind, string name) => $"/v1/config/{GoUrl.Segment(kind)}/{GoUrl.Segment(name)}";
 
     private static ApiRequest WithIndex(ApiRequest request, ulong? index) =>
         index is { } known ? request.With("cas", known.ToString(CultureInfo.InvariantCulture)) : request;

@@ -41,7 +41,7 @@ public sealed record DockerHost(string? SocketPath, Uri Url)
     public OutgoingHttp Handler(ClientTlsSettings? tls = null)
     {
         // Docker takes over the connection for the output of a command, which needs HTTP/1.1.
-        var handler = new OutgoingHttp(tls is null ? TlsClient.Default : TlsOptions.Of(tls))
+        var handler = new OutgoingHttp(tls is null ? TlsClient.Default : TlsOptions.Load(tls))
         {
             Redirects = RedirectPolicy.KeepTls,
             OffersHttp2 = false,

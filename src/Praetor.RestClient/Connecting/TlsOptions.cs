@@ -11,15 +11,15 @@ public static class TlsOptions
 {
     /// <summary>Loads the client certificate and the trusted CA certificates.</summary>
     /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>
-    public static TlsClient Of(ClientTlsSettings settings) =>
+    public static TlsClient Load(ClientTlsSettings settings) =>
         new()
         {
             Certificate =
-                settings.CertificateFile.Length + settings.KeyFile.Length > 0 ? CertificateOf(settings) : null,
-            Trust = settings.Verify ? TrustOf(settings) : null,
+                settings.CertificateFile.Length + settings.KeyFile.Length > 0 ? LoadCertificate(settings) : null,
+            Trust = settings.Verify ? LoadTrust(settings) : null,
         };
 
-    private static OwnCertificate CertificateOf(ClientTlsSettings settings)
+    private static OwnCertificate LoadCertificate(ClientTlsSettings settings)
     {
         const string Doing = "Error loading client certificate";
         if (settings.CertificateFile.Length == 0 || settings.KeyFile.Length == 0)
@@ -29,7 +29,7 @@ public static class TlsOptions
 
         try
         {
-            return OwnCertificate.FromPem(TextOf(Doing, settings.CertificateFile), TextOf(Doing, settings.KeyFile));
+            return OwnCertificate.FromPem(ReadText(Doing, settings.CertificateFile), ReadText(Doing, settings.KeyFile));
         }
         catch (CryptographicException failure)
         {
@@ -37,7 +37,7 @@ public static class TlsOptions
         }
     }
 
-    private static CertificateTrust TrustOf(ClientTlsSettings settings)
+    private static CertificateTrust LoadTrust(ClientTlsSettings settings)
     {
         var (file, directory) = (settings.CAFile, settings.CADirectory);
         if (file.Length + directory.Length + settings.CAText.Length == 0)
@@ -53,11 +53,11 @@ public static class TlsOptions
         {
             if (settings.CAText.Length > 0)
             {
-                return CAFiles.TrustOf(["the text"], _ => settings.CAText, skipped: null);
+                return CAFiles.LoadTrust(["the text"], _ => settings.CAText, skipped: null);
             }
 
             var paths = file.Length > 0 ? [file] : Reading(doing, directory, CAFiles.Under);
-            return CAFiles.TrustOf(paths, path => TextOf(doing, path), skipped: null);
+            return CAFiles.LoadTrust(paths, path => ReadText(doing, path), skipped: null);
         }
         catch (CryptographicException failure)
         {
@@ -65,7 +65,7 @@ public static class TlsOptions
         }
     }
 
-    private static string TextOf(string doing, string path) => Reading(doing, path, HostFile.ReadAllText);
+    private static string ReadText(string doing, string path) => Reading(doing, path, HostFile.ReadAllText);
 
     private static T Reading<T>(string doing, string path, Func<string, T> read)
     {

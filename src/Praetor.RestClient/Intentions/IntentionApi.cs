@@ -24,7 +24,7 @@ public sealed class IntentionApi
 
     /// <summary>The intention with an ID; null if there is none.</summary>
     public Task<Intention?> GetAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
-        GetAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
+        GetAsync(ApiRequest.Get(BuildPath(id), options), cancellationToken);
 
     /// <summary>The intention between two services; null if there is none.</summary>
     public Task<Intention?> GetAsync(
@@ -90,7 +90,7 @@ public sealed class IntentionApi
         var body = GoJson.Encode(intention, GoJson.Compact);
         return ChangeAsync(
             intention.ID.Length > 0
-                ? ApiRequest.Put(PathOf(intention.ID), body)
+                ? ApiRequest.Put(BuildPath(intention.ID), body)
                 : Between(ApiRequest.Put($"{Root}/exact", body), intention.SourceName, intention.DestinationName),
             cancellationToken
         );
@@ -98,7 +98,7 @@ public sealed class IntentionApi
 
     /// <summary>Deletes the intention with an ID, which must exist.</summary>
     public Task DeleteAsync(string id, CancellationToken cancellationToken) =>
-        ChangeAsync(new ApiRequest(HttpMethod.Delete, PathOf(id)), cancellationToken);
+        ChangeAsync(new ApiRequest(HttpMethod.Delete, BuildPath(id)), cancellationToken);
 
     /// <summary>Deletes the intention between two services, if it exists.</summary>
     public Task DeleteAsync(string source, string destination, CancellationToken cancellationToken) =>
@@ -116,7 +116,7 @@ public sealed class IntentionApi
     private async Task ChangeAsync(ApiRequest request, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(request, cancellationToken)).RequireOk();
 
-    private static string PathOf(string id) => $"{Root}/{GoUrl.Segment(id)}";
+    private static string BuildPath(string id) => $"{Root}/{GoUrl.Segment(id)}";
 
     private static ApiRequest Between(ApiRequest request, string source, string destination) =>
         request.With("source", source).With("destination", destination);

@@ -36,11 +36,11 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
     public Task<bool> WriteAsync(byte[] value, CancellationToken cancellationToken)
     {
         KeptValue = KeepsValue ? value : null;
-        return Client.Kv.AcquireAsync(EntryOf(Holder) with { Value = value }, cancellationToken);
+        return Client.Kv.AcquireAsync(BuildEntry(Holder) with { Value = value }, cancellationToken);
     }
 
     /// <inheritdoc/>
-    public override Task ReleaseAsync() => Client.Kv.ReleaseAsync(EntryOf(Holder), CancellationToken.None);
+    public override Task ReleaseAsync() => Client.Kv.ReleaseAsync(BuildEntry(Holder), CancellationToken.None);
 
     /// <inheritdoc/>
     public override async Task<bool> CleanUpAsync()
@@ -63,7 +63,7 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
         var holder = entry is null ? "" : Checked(entry).Session;
         KeptValue = KeepsValue ? entry?.Value : null;
         return holder.Length > 0 && holder != session ? TakeAttempt.Held(index)
-            : await Client.Kv.AcquireAsync(EntryOf(session), CancellationToken.None) ? TakeAttempt.Taken
+            : await Client.Kv.AcquireAsync(BuildEntry(session), CancellationToken.None) ? TakeAttempt.Taken
             : TakeAttempt.Rejected;
     }
 
@@ -77,7 +77,7 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
         return new ReadResult<bool>(entry?.Session == session, index);
     }
 
-    private DirEntry EntryOf(string session) =>
+    private DirEntry BuildEntry(string session) =>
         new()
         {
             Key = key,

@@ -151,7 +151,7 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
             return new ReadResult<View>(new View([], living, 0), index);
         }
 
-        var state = StateOf(entry);
+        var state = ReadState(entry);
         if (state.Limit != limit)
         {
             throw new ApiException($"semaphore limit conflict (lock: {state.Limit}, local: {limit})");
@@ -160,7 +160,7 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         return new ReadResult<View>(new View(state.Holders, living, entry.ModifyIndex), index);
     }
 
-    private SemaphoreState StateOf(DirEntry entry)
+    private SemaphoreState ReadState(DirEntry entry)
     {
         if (entry.Flags != Mark)
         {

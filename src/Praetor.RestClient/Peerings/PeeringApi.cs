@@ -34,13 +34,13 @@ public sealed class PeeringApi
     /// <summary>The peering with a name; null if there is none.</summary>
     public async Task<PeeringDetails?> ReadAsync(string name, ReadOptions options, CancellationToken cancellationToken)
     {
-        var response = await _transport.SendAsync(ApiRequest.Get(PathOf(name), options), cancellationToken);
+        var response = await _transport.SendAsync(ApiRequest.Get(BuildPath(name), options), cancellationToken);
         return response.Status == HttpStatusCode.NotFound ? null : response.Record<PeeringDetails>().Value;
     }
 
     /// <summary>Begins the deletion of a peering, if it exists.</summary>
     public async Task DeleteAsync(string name, CancellationToken cancellationToken) =>
-        (await _transport.SendAsync(new ApiRequest(HttpMethod.Delete, PathOf(name)), cancellationToken)).RequireOk();
+        (await _transport.SendAsync(new ApiRequest(HttpMethod.Delete, BuildPath(name)), cancellationToken)).RequireOk();
 
     private async Task<ApiResponse> PostAsync(
         string action,
@@ -48,9 +48,9 @@ public sealed class PeeringApi
         CancellationToken cancellationToken
     ) =>
         await _transport.SendAsync(
-            new ApiRequest(HttpMethod.Post, PathOf(action)) { Body = GoJson.Encode(body, GoJson.Compact) },
+            new ApiRequest(HttpMethod.Post, BuildPath(action)) { Body = GoJson.Encode(body, GoJson.Compact) },
             cancellationToken
         );
 
-    private static string PathOf(string name) => $"/v1/peering/{GoUrl.Segment(name)}";
+    private static string BuildPath(string name) => $"/v1/peering/{GoUrl.Segment(name)}";
 }

@@ -28,7 +28,7 @@ public sealed class ApiTransport : IDisposable
         _address = AgentAddress.Parse(settings.Address, settings.UseTls);
         _token = new TokenSource(settings.Token, () => ReadTokenFile(settings), TimeProvider.System);
         var mayUseTls = _address.Scheme == "https" || settings.FollowsStandby;
-        var tls = handler is null && mayUseTls ? TlsOptions.Of(settings.Tls) : TlsClient.Default;
+        var tls = handler is null && mayUseTls ? TlsOptions.Load(settings.Tls) : TlsClient.Default;
         // There is no timeout, because blocking queries take minutes.
         _http = new HttpClient(handler ?? Network(tls)) { Timeout = Timeout.InfiniteTimeSpan };
     }
@@ -108,13 +108,13 @@ public sealed class ApiTransport : IDisposable
             : HttpCompletionOption.ResponseHeadersRead;
         try
         {
-            for (var (uri, followed) = (UriOf(url), 0); ; followed++)
+            for (var (uri, followed) = (ParseUri(url), 0); ; followed++)
             {
                 using var message = Message(request, uri, token);
                 using var response = await _http.SendAsync(message, completion, cancellationToken);
                 if (Redirects.Next(request.Method, uri, response, followed, _settings.FollowsStandby) is not { } next)
                 {
-                    return await ResponseOfAsync(response, read, cancellationToken);
+                    return await ReadResponseAsync(response, read, cancellationToken);
                 }
 
                 uri = next;
@@ -136,12 +136,12 @@ public sealed class ApiTransport : IDisposable
     public void Dispose() => _http.Dispose();
 
     // The path must be sent unchanged, because a key can contain any bytes, such as "a//b" or "a/../b".
-    private static Uri UriOf(string url) =>
+    private static Uri ParseUri(string url) =>
         Uri.TryCreate(url, new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true }, out var uri)
             ? uri
             : throw new ApiException($"parse \"{UrlSecrets.Remove(url)}\": invalid address");
 
-    private async Task<ApiResponse> ResponseOfAsync(
+    private async Task<ApiResponse> ReadResponseAsync(
         HttpResponseMessage response,
         Func<HttpContent, Task>? read,
         CancellationToken cancellationToken

@@ -37,7 +37,7 @@ public sealed class SettingsApi
         var privateKey = RandomNumberGenerator.GetBytes(RecoveryKey.PrivateKeyBytes);
         var request = ApiRequest
             .Put($"{BackupPath}/recovery-key")
-            .With("public-key", RecoveryKey.PublicKeyOf(privateKey));
+            .With("public-key", RecoveryKey.DerivePublicKey(privateKey));
         var stored = (await _transport.SendAsync(request, cancellationToken)).Record<PublicRecoveryKey>().Value;
         return new RecoveryKey(privateKey, stored.CAFingerprint);
     }

@@ -17,7 +17,7 @@ internal static class WatchedHealth
         json.WritePropertyName("Node");
         (instance.Node ?? new Node()).WriteJson(json);
         json.WritePropertyName("Service");
-        ServiceOf(instance.Service ?? new NodeService()).WriteJson(json);
+        ToAgentService(instance.Service ?? new NodeService()).WriteJson(json);
         json.WritePropertyName("Checks");
         JsonWrite.List(json, instance.Checks, Write);
         json.WriteEndObject();
@@ -81,7 +81,7 @@ internal static class WatchedHealth
         json.WriteEndObject();
     }
 
-    private static AgentService ServiceOf(NodeService service) =>
+    private static AgentService ToAgentService(NodeService service) =>
         new()
         {
             Kind = service.Kind,

@@ -32,12 +32,12 @@ internal sealed record CallAdmission(
     /// The client that is charged for a stream and its buffers. It is identified by its address, because the token is
     /// known only after a request has arrived.
     /// </summary>
-    public QueueClient ClientOfAddress => Queue.GetClient(ClientId.OfAddress(Address));
+    public QueueClient ClientOfAddress => Queue.GetClient(ClientId.FromAddress(Address));
 
     public BudgetClaim NewClaim() => ClientOfAddress.NewClaim(CallLimits.FreeBytes);
 
-    public QueueClient ClientOf(ReadOnlySpan<byte> request) =>
-        Queue.Identify is null ? ClientOfAddress : Queue.GetClient(TokenOf(request), Address);
+    public QueueClient IdentifyClient(ReadOnlySpan<byte> request) =>
+        Queue.Identify is null ? ClientOfAddress : Queue.GetClient(FindToken(request), Address);
 
     /// <summary>Whether a request is so cheap to decode that it is decoded before it is admitted.</summary>
     public static bool IsSmall(RpcMethod method, int length, DecodedSize decoded) =>
@@ -74,7 +74,7 @@ internal sealed record CallAdmission(
         if (
             bytes > CallLimits.WithoutPermissionsBytesMax
             && AuthorizeLarge is not null
-            && await AuthorizeLarge(TokenOf(request.Span), cancellationToken) is { } denial
+            && await AuthorizeLarge(FindToken(request.Span), cancellationToken) is { } denial
         )
         {
             return denial;
@@ -96,7 +96,7 @@ internal sealed record CallAdmission(
     /// Finds the ACL token without decoding the other fields. Returns an empty string if there is no token, or if the
     /// token is longer than any secret.
     /// </summary>
-    private static string TokenOf(ReadOnlySpan<byte> request)
+    private static string FindToken(ReadOnlySpan<byte> request)
     {
         try
         {

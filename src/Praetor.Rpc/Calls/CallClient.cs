@@ -37,7 +37,7 @@ internal sealed class CallClient(Stream stream)
         _messages.Claim = claim;
         try
         {
-            var error = ErrorOf(await _messages.ReadAsync(CallLimits.HeaderBytesMax, cancellationToken));
+            var error = ReadError(await _messages.ReadAsync(CallLimits.HeaderBytesMax, cancellationToken));
 
             // An error is followed by an empty body.
             var body = await _messages.ReadAsync(CallLimits.ReplyBytesMax, cancellationToken);
@@ -51,7 +51,7 @@ internal sealed class CallClient(Stream stream)
         }
     }
 
-    private RpcError? ErrorOf(ReadOnlyMemory<byte> header)
+    private RpcError? ReadError(ReadOnlyMemory<byte> header)
     {
         if (header.IsEmpty)
         {
@@ -69,7 +69,7 @@ internal sealed class CallClient(Stream stream)
 
     private RpcResult<TReply> Decode<TRequest, TReply>(RpcMethod<TRequest, TReply> method, ReadOnlyMemory<byte> body)
     {
-        var estimate = _messages.Decoded.OfReply(body.Length);
+        var estimate = _messages.Decoded.EstimateReplyBytes(body.Length);
         if (_messages.Claim is not { } claim || estimate <= claim.BytesFree)
         {
             return method.DecodeReply(body.Span);

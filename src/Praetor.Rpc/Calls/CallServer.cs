@@ -153,7 +153,7 @@ internal sealed class CallServer(
         ServedStream served
     )
     {
-        var client = admission.ClientOf(request.Span);
+        var client = admission.IdentifyClient(request.Span);
         var isSmall = CallAdmission.IsSmall(method, request.Length, served.Messages.Decoded);
         var decoded = isSmall ? method.TryDecodeRequest(request.Span) : null;
         var kind = CallAdmission.Classify(method, decoded, client);
@@ -190,7 +190,7 @@ internal sealed class CallServer(
         served.Reply.Client = client;
         if (await client.AdmitAsync(kind) is { } reason)
         {
-            return OverloadErrors.Of(reason);
+            return OverloadErrors.FromReason(reason);
         }
 
         var running = client.RunAsync(kind, (method, call), static it => it.method.Accept(it.call), close: null);

@@ -60,7 +60,7 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
     )
     {
         // A forwarded reply must not wait, because it is a copy that would stay in memory meanwhile.
-        _mayWait = RequestClaim is not { Held: > 0 } && ReplyCopies.BytesOf(reply) == 0;
+        _mayWait = RequestClaim is not { Held: > 0 } && ReplyCopies.GetBytes(reply) == 0;
         try
         {
             method.EncodeReply(this, reply);

@@ -71,7 +71,7 @@ public sealed class GatewayDialer(
             {
                 connection = new NetworkStream(await _dialer.ConnectAsync(gateway, deadline.Token), ownsSocket: true);
                 LimitLoss(connection.Socket, kind);
-                return await secure(connection, server, ApplicationProtocols.NameOf(kind), deadline.Token);
+                return await secure(connection, server, ApplicationProtocols.GetName(kind), deadline.Token);
             }
             // The names of servers and gateways come from gossip and the catalog, and .NET rejects some names with an
             // ArgumentException.

@@ -26,10 +26,10 @@ public static class ApplicationProtocols
     public static IReadOnlyList<SslApplicationProtocol> All { get; } = [.. Known.Select(static it => it.Name)];
 
     /// <summary>The ALPN name of a connection kind. The two TLS kinds have none.</summary>
-    internal static SslApplicationProtocol NameOf(ConnectionKind kind) => Known.First(it => it.Kind == kind).Name;
+    internal static SslApplicationProtocol GetName(ConnectionKind kind) => Known.First(it => it.Kind == kind).Name;
 
     /// <summary>The kind that a client has chosen; null if it has chosen none.</summary>
-    internal static ConnectionKind? KindOf(SslApplicationProtocol chosen)
+    internal static ConnectionKind? FindKind(SslApplicationProtocol chosen)
     {
         foreach (var (name, kind) in Known)
         {

@@ -71,7 +71,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             return;
         }
 
-        var kind = await KindOfAsync(stream, stopping);
+        var kind = await ReadKindAsync(stream, stopping);
         if (kind == ConnectionKind.Tls && tls.Accept is { } accept)
         {
             await ServeSecuredAsync(tls, accept, stream.Socket, client, stopping);
@@ -99,7 +99,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     )
     {
         await using var secured = await AcceptAsync(accept, socket, client, stopping);
-        var named = ApplicationProtocols.KindOf(secured.NegotiatedApplicationProtocol);
+        var named = ApplicationProtocols.FindKind(secured.NegotiatedApplicationProtocol);
         if (named is ConnectionKind.GossipPackets or ConnectionKind.GossipStream)
         {
             var gossip =
@@ -115,7 +115,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             return;
         }
 
-        var inner = named ?? await KindOfAsync(secured, stopping);
+        var inner = named ?? await ReadKindAsync(secured, stopping);
         if (inner == ConnectionKind.Raft && !tls.IsServer(secured))
         {
             throw new IOException("a client without the certificate of a server tried to send Raft messages");
@@ -136,7 +136,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     )
     {
         using var claim = options
-            .Queue.GetClient(ClientId.OfAddress(client, ClientLevel.Anonymous))
+            .Queue.GetClient(ClientId.FromAddress(client, ClientLevel.Anonymous))
             .NewClaim(bytesFree: 0);
         if (!await claim.ResizeAsync(FirstCallBytes, stopping))
         {
@@ -153,7 +153,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             var calls = new CallServer(
                 new JoinSourceLink(options.LinkFor(client), client),
                 static method => AutoConfigMethods.Has(method) || MachineMethods.Has(method),
-                AdmissionOf(client),
+                CreateAdmission(client),
                 _metrics.RecordResponse
             )
             {
@@ -199,7 +199,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         await new CallServer(
             new JoinSourceLink(options.LinkFor(client), client),
             static _ => true,
-            AdmissionOf(client),
+            CreateAdmission(client),
             _metrics.RecordResponse
         ).ServeAsync(stream, stopping);
     }
@@ -228,7 +228,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private async Task ServeSessionAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
         using var lease = options.Queue.LeaseConnection(client, MemoryCosts.MultiplexedConnection);
-        var session = new YamuxSession(connection, isClient: false, time) { NewClaim = AdmissionOf(client).NewClaim };
+        var session = new YamuxSession(connection, isClient: false, time) { NewClaim = CreateAdmission(client).NewClaim };
         var running = session.RunAsync(stopping);
         var open = new List<Task>();
         try
@@ -300,7 +300,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         return read > 0 && first[0] == ApplicationProtocols.TlsHandshakeRecord;
     }
 
-    private async ValueTask<ConnectionKind?> KindOfAsync(Stream stream, CancellationToken stopping)
+    private async ValueTask<ConnectionKind?> ReadKindAsync(Stream stream, CancellationToken stopping)
     {
         var first = new byte[1];
         var read = await WithinAsync(token => stream.ReadAsync(first, token), stopping);
@@ -330,7 +330,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private ResettableTimeout HandshakeDeadline(CancellationToken stopping) =>
         new(options.HandshakeTimeout, time, stopping);
 
-    private CallAdmission AdmissionOf(IPAddress client) => new(options.Queue, client, options.AuthorizeLarge, time);
+    private CallAdmission CreateAdmission(IPAddress client) => new(options.Queue, client, options.AuthorizeLarge, time);
 
     [LoggerMessage(
         EventId = 13005,

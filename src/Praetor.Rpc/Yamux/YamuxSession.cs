@@ -313,7 +313,7 @@ public sealed class YamuxSession
                 return;
             }
 
-            var header = HeaderOf(read.Buffer);
+            var header = ReadHeader(read.Buffer);
             input.AdvanceTo(read.Buffer.GetPosition(YamuxHeader.Size));
             Volatile.Write(ref _heardAt, _time.GetTimestamp());
             _hasHeard = true;
@@ -347,7 +347,7 @@ public sealed class YamuxSession
 
     private async ValueTask ReceiveAsync(YamuxHeader header, PipeReader input, CancellationToken stopping)
     {
-        var stream = StreamOf(header);
+        var stream = FindOrOpenStream(header);
         if (header.Type == FrameType.WindowUpdate)
         {
             stream?.WindowUpdated(header.Length);
@@ -374,7 +374,7 @@ public sealed class YamuxSession
         stream?.Flagged(header.Flags);
     }
 
-    private static YamuxHeader HeaderOf(in ReadOnlySequence<byte> buffer)
+    private static YamuxHeader ReadHeader(in ReadOnlySequence<byte> buffer)
     {
         Span<byte> bytes = stackalloc byte[YamuxHeader.Size];
         buffer.Slice(0, YamuxHeader.Size).CopyTo(bytes);
@@ -384,7 +384,7 @@ public sealed class YamuxSession
     /// <summary>
     /// Finds a frame's stream, or creates it if the frame opens one. Null for an unknown or rejected stream.
     /// </summary>
-    private YamuxStream? StreamOf(YamuxHeader header)
+    private YamuxStream? FindOrOpenStream(YamuxHeader header)
     {
         lock (_gate)
         {

@@ -16,7 +16,7 @@ internal static class AutoConfigFeature
         if (core.Settings.AutoConfig is { } settings)
         {
             var login = new LoginSeams(core.Seams.Web, core.Time, core.Seams.Ids, core.Logger<IntroTokens>());
-            _ = IntroTokens.Of(settings, login).TryGet(out introTokens, out error);
+            _ = IntroTokens.Create(settings, login).TryGet(out introTokens, out error);
         }
 
         new AutoConfigHandlers(signer, tokens, introTokens, core.Store, core.Settings, core.Seams).AddTo(core.Methods);

@@ -56,7 +56,7 @@ internal sealed class AutoConfigHandlers(
         where ServerMember.From(member.Name, member.Address, member.Tags) is not null
         select new IPEndPoint(member.Address, member.Port).ToString();
 
-    private static string NodeOf(LeafRequest request) =>
+    private static string GetNodeName(LeafRequest request) =>
         (request.Id as AgentSpiffeId)?.Node ?? throw new CAException("SPIFFE ID is not an Agent ID");
 
     private async ValueTask<AutoEncryptReply> SignAsync(
@@ -81,7 +81,7 @@ internal sealed class AutoConfigHandlers(
         }
 
         var requested = signer.ParseRequest(request.CSR);
-        if (caller.Permissions.Require(AclResource.Node, AclAccess.Write, NodeOf(requested)) is { } denial)
+        if (caller.Permissions.Require(AclResource.Node, AclAccess.Write, GetNodeName(requested)) is { } denial)
         {
             throw new CAException(denial);
         }
@@ -124,7 +124,7 @@ internal sealed class AutoConfigHandlers(
         if (settings.CA is not null && request.CSR.Length > 0)
         {
             // For the signing limits, all clients with a JWT count as one token.
-            var leaf = await signer.SignAsync(LeafRequestOf(request), CommandAuthor.None, cancellationToken);
+            var leaf = await signer.SignAsync(ParseLeafRequest(request), CommandAuthor.None, cancellationToken);
             reply.Certificate = AutoConfigForms.From(leaf);
             reply.CARoots = AutoConfigForms.From(store.View().CARoots(watch: null));
         }
@@ -134,24 +134,24 @@ internal sealed class AutoConfigHandlers(
             Datacenter = settings.Datacenter,
             PrimaryDatacenter = settings.IsPrimary ? settings.Datacenter : settings.PrimaryDatacenter,
             NodeName = request.Node,
-            ACL = await AclOfAsync(request.Node, cancellationToken),
-            Gossip = GossipOf(own),
+            ACL = await BuildAclAsync(request.Node, cancellationToken),
+            Gossip = BuildGossip(own),
             TLS = tls.Rules,
         };
         return reply;
     }
 
-    private LeafRequest LeafRequestOf(AutoConfigRequest request)
+    private LeafRequest ParseLeafRequest(AutoConfigRequest request)
     {
         var requested = signer.ParseRequest(request.CSR);
-        return NodeOf(requested) is var node && node == request.Node
+        return GetNodeName(requested) is var node && node == request.Node
             ? requested
             : throw new CAException(
                 $"Spiffe ID agent name ({node}) of the certificate signing request is not for the correct node ({request.Node})"
             );
     }
 
-    private async ValueTask<AutoConfigAcl> AclOfAsync(string node, CancellationToken cancellationToken) =>
+    private async ValueTask<AutoConfigAcl> BuildAclAsync(string node, CancellationToken cancellationToken) =>
         new()
         {
             Enabled = settings.Acl.Enabled,
@@ -162,11 +162,11 @@ internal sealed class AutoConfigHandlers(
             DefaultPolicy = settings.Acl.DefaultPolicy,
             EnableKeyListPolicy = settings.Acl.EnableKeyListPolicy,
             Tokens = settings.Acl.Enabled
-                ? new() { Agent = GetValueOrThrow(await tokens.OfNodeAsync(node, cancellationToken)).SecretID }
+                ? new() { Agent = GetValueOrThrow(await tokens.EnsureNodeTokenAsync(node, cancellationToken)).SecretID }
                 : null,
         };
 
-    private AutoConfigGossip GossipOf(AutoConfigSettings own) =>
+    private AutoConfigGossip BuildGossip(AutoConfigSettings own) =>
         new()
         {
             Encryption = seams.Lan.PrimaryKey is { } key

@@ -30,7 +30,7 @@ internal sealed class IntroTokens
         (_validator, _assertions) = (validator, assertions);
 
     /// <summary>Checks the settings, without the network.</summary>
-    public static RpcResult<IntroTokens> Of(AutoConfigSettings settings, LoginSeams seams)
+    public static RpcResult<IntroTokens> Create(AutoConfigSettings settings, LoginSeams seams)
     {
         try
         {

@@ -113,7 +113,7 @@ internal static class AutopilotRules
     {
         var last = before?.Servers.FirstOrDefault(it => it.Server.Id == server.Id);
         var responded = input.Progress.TryGetValue(server.Id, out var progress);
-        var member = MemberOf(input.Members, server);
+        var member = FindMember(input.Members, server);
         var isHealthy = responded && member is { IsAlive: true } && IsCurrent(input, progress);
         // As in Consul, the timestamp does not change when a server becomes unhealthy.
         var isSame = last is not null && (last.IsHealthy || !isHealthy);
@@ -143,6 +143,6 @@ internal static class AutopilotRules
     /// <summary>
     /// Finds the member with the server's ID. Prefers an alive member, and then the member at the server's address.
     /// </summary>
-    private static GossipServer? MemberOf(IReadOnlyList<GossipServer> members, RaftServer server) =>
+    private static GossipServer? FindMember(IReadOnlyList<GossipServer> members, RaftServer server) =>
         members.Where(it => it.Id == server.Id).MaxBy(it => (it.IsAlive, it.Address == server.Address));
 }

@@ -78,7 +78,7 @@ internal sealed class ProgressReader(
         // Check the ID. Otherwise a member that relays its port to a real server would look healthy and be promoted to
         // voter.
         return result.TryGet(out var reply, out _) && (reply.ID.Length == 0 || reply.ID == server.Id.Value)
-            ? RaftProgress.Of(reply)
+            ? RaftProgress.FromStats(reply)
             : null;
     }
 }

@@ -19,7 +19,7 @@ internal readonly record struct RaftProgress(
     long StateQuotaBytes = 0
 )
 {
-    public static RaftProgress Of(RaftStatsReply reply) =>
+    public static RaftProgress FromStats(RaftStatsReply reply) =>
         new(
             // "0" on the leader, "never" before the first contact.
             GoDuration.TryParse(reply.LastContact, out var contact, out _)

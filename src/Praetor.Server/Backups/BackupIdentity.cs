@@ -27,11 +27,11 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
 
     /// <summary>Null if this server has no identity to back up, because it lacks the CA key or a gossip key.</summary>
     public string? CAFingerprint =>
-        seams is { CAKey: { } key, Lan.PrimaryKey: not null } ? RecoveryKey.FingerprintOf(key) : null;
+        seams is { CAKey: { } key, Lan.PrimaryKey: not null } ? RecoveryKey.ComputeFingerprint(key) : null;
 
     private string? Stored => store.View().SystemMetadata(null, MetadataKey).Value?.Value;
 
-    public static SystemMetadataRequest CommandOf(PublicRecoveryKey key) =>
+    public static SystemMetadataRequest BuildCommand(PublicRecoveryKey key) =>
         new()
         {
             Op = "upsert",

@@ -85,7 +85,7 @@ internal sealed partial class BackupPlanHandlers(
             return RpcError.Invalid("the location must be an absolute path on the servers' operating system");
         }
 
-        return await StoreAsync(BackupPlans.CommandOf(request.Plan), caller, cancellationToken);
+        return await StoreAsync(BackupPlans.BuildCommand(request.Plan), caller, cancellationToken);
     }
 
     private async ValueTask<RpcResult<EmptyReply>> SetPausedAsync(
@@ -94,7 +94,7 @@ internal sealed partial class BackupPlanHandlers(
         CancellationToken cancellationToken
     ) =>
         caller.Permissions.Require(AclResource.Acl, AclAccess.Write)
-        ?? await StoreAsync(BackupPlans.PauseCommandOf(request.Paused), caller, cancellationToken);
+        ?? await StoreAsync(BackupPlans.BuildPauseCommand(request.Paused), caller, cancellationToken);
 
     /// <summary>
     /// The caller chooses who receives the private key of the servers' CA. The caller therefore needs <c>acl:write</c>,
@@ -127,7 +127,7 @@ internal sealed partial class BackupPlanHandlers(
 
         // A client that disconnects must not keep the change out of the log.
         cancellationToken.ThrowIfCancellationRequested();
-        if ((await StoreAsync(BackupIdentity.CommandOf(key), caller, CancellationToken.None)).Error is { } error)
+        if ((await StoreAsync(BackupIdentity.BuildCommand(key), caller, CancellationToken.None)).Error is { } error)
         {
             return error;
         }

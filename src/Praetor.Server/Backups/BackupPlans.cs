@@ -41,14 +41,14 @@ internal static class BackupPlans
     public static bool IsPaused(StateView state, WatchSet? watch) =>
         state.SystemMetadata(watch, PausedKey).Value is not null;
 
-    public static SystemMetadataRequest PauseCommandOf(bool isPaused) =>
+    public static SystemMetadataRequest BuildPauseCommand(bool isPaused) =>
         new()
         {
             Op = isPaused ? "upsert" : "delete",
             Entry = new() { Key = PausedKey, Value = "true" },
         };
 
-    public static SystemMetadataRequest CommandOf(StoredBackupPlan plan) =>
+    public static SystemMetadataRequest BuildCommand(StoredBackupPlan plan) =>
         new()
         {
             Op = plan.Location.Length > 0 ? "upsert" : "delete",

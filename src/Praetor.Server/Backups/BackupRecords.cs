@@ -30,7 +30,7 @@ internal static class BackupRecords
     /// The newest record of a snapshot agent, which can be pending. Null if there is none. The copy of the leader's own
     /// record does not count, because it remains in the KV store after the leader's backups were turned off.
     /// </summary>
-    public static GoodBackup? OfSnapshotAgent(StateView state)
+    public static GoodBackup? FindSnapshotAgentRecord(StateView state)
     {
         var own = ReadLeaderRecord(state);
         return ReadKvRecords(state).Where(it => it.Time != own?.Time).MaxBy(static it => it.Time);

@@ -39,7 +39,7 @@ internal sealed partial class LeaderBackups(
 
     public void AddTo(LeaderTasks tasks)
     {
-        if (seams.BackupStoreOf is { } storeOf)
+        if (seams.CreateBackupStore is { } storeOf)
         {
             tasks.Add("backups", term => FollowPlansAsync(storeOf, term));
         }

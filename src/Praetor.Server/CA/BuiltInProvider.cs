@@ -51,7 +51,7 @@ internal sealed class BuiltInProvider(
         }
 
         var key = settings.PrivateKey.Length > 0 ? settings.PrivateKey : NewKey();
-        var publicKey = _issuer.PublicKeyOf(key);
+        var publicKey = _issuer.DerivePublicKey(key);
         var root = settings.RootCert;
         if ((LeafRules.Validate(publicKey) ?? (root.Length > 0 ? ValidateGiven(root, publicKey) : null)) is { } fault)
         {
@@ -64,7 +64,7 @@ internal sealed class BuiltInProvider(
             // Serial numbers start at the index of this log entry.
             await store.SetAsync(record, author, cancellationToken);
             var terms = await store.NewTermsAsync(settings.RootCertTTL.ToTimeSpan(), author, cancellationToken);
-            var names = CANames.OfPrimary(Name, state.TrustDomain, seams.Ids);
+            var names = CANames.CreateForPrimary(Name, state.TrustDomain, seams.Ids);
             root = _issuer.Sign(new(CertificateRole.Root, publicKey, names, terms), new Signer(key, null));
         }
 

@@ -238,7 +238,7 @@ internal sealed partial class CAChanges(
                 var before = store.ReadNewest();
                 if (before.Configuration is null)
                 {
-                    await store.SetAsync(FirstOf(before, first), author, CancellationToken.None);
+                    await store.SetAsync(BuildFirstConfiguration(before, first), author, CancellationToken.None);
                     before = store.Read();
                 }
 
@@ -267,7 +267,7 @@ internal sealed partial class CAChanges(
     /// Builds the first CA configuration. An unusable configuration is rejected before it is stored, so the operator
     /// only needs to correct the agent's file.
     /// </summary>
-    private CAConfiguration FirstOf(CAState state, CAConfiguration given)
+    private CAConfiguration BuildFirstConfiguration(CAState state, CAConfiguration given)
     {
         providers.Create(state, given, CommandAuthor.None);
         var cluster = given.ClusterID.Length > 0 ? NameCase.Lower(given.ClusterID) : seams.Ids.NewUuid();

@@ -10,17 +10,17 @@ namespace Praetor.Server.CA;
 /// </summary>
 internal static class CANames
 {
-    public static SubjectNames OfPrimary(string provider, string trustDomain, IIdSource ids) =>
-        Of($"pri-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
+    public static SubjectNames CreateForPrimary(string provider, string trustDomain, IIdSource ids) =>
+        Create($"pri-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
 
     /// <summary>
     /// Consul's built-in provider leaves the subject of an intermediate empty, which RFC 5280, section 4.1.2.6,
     /// forbids.
     /// </summary>
-    public static SubjectNames OfSecondary(string provider, string trustDomain, IIdSource ids) =>
-        Of($"sec-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
+    public static SubjectNames CreateForSecondary(string provider, string trustDomain, IIdSource ids) =>
+        Create($"sec-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
 
-    private static SubjectNames Of(string start, string trustDomain) =>
+    private static SubjectNames Create(string start, string trustDomain) =>
         new()
         {
             CommonName = $"{start}.ca.{string.Concat(trustDomain.Take(8))}.consul",

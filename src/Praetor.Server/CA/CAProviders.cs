@@ -29,11 +29,11 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
         var common = (isStored ? state.Settings : null) ?? GetValueOrThrow(ProviderSettings.Parse(configuration));
         if (configuration.Provider == ProviderSettings.Vault)
         {
-            return VaultOf(common, GetValueOrThrow(VaultSettings.Parse(configuration)));
+            return GetOrCreateVault(common, GetValueOrThrow(VaultSettings.Parse(configuration)));
         }
 
-        var id = IdOf(common);
-        var isSame = isStored || (state is { Signer: not null, Settings: { } stored } && IdOf(stored) == id);
+        var id = ComputeStateId(common);
+        var isSame = isStored || (state is { Signer: not null, Settings: { } stored } && ComputeStateId(stored) == id);
         return new BuiltInProvider(common, id, isSame ? state.Signer : null, store, author, seams);
     }
 
@@ -49,9 +49,9 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
         }
     }
 
-    private string IdOf(CAProviderConfig common) => ProviderSettings.StateIdOf(common, settings.IsPrimary);
+    private string ComputeStateId(CAProviderConfig common) => ProviderSettings.ComputeStateId(common, settings.IsPrimary);
 
-    private VaultProvider VaultOf(CAProviderConfig common, VaultConfig config)
+    private VaultProvider GetOrCreateVault(CAProviderConfig common, VaultConfig config)
     {
         if (VaultSettings.Authorize(config, _ofFiles) is { } denial)
         {

@@ -21,10 +21,10 @@ internal sealed class CAState
         Settings =
             Configuration is { } stored && ProviderSettings.Parse(stored).TryGet(out var read, out _) ? read : null;
         var isVault = Configuration?.Provider == ProviderSettings.Vault;
-        Provider = (Settings is null || isVault ? [] : ProviderSettings.StateIdsOf(Settings, isPrimary))
+        Provider = (Settings is null || isVault ? [] : ProviderSettings.ListStateIds(Settings, isPrimary))
             .Select(id => Providers.FirstOrDefault(provider => provider.ID == id))
             .FirstOrDefault(static provider => provider is not null);
-        Signer = SignerOf(Provider, Active, isPrimary);
+        Signer = FindSigner(Provider, Active, isPrimary);
         Intermediate = (isVault || !isPrimary) && Active?.IntermediateCerts is [.., var newest] ? newest : null;
         CanSign = isVault ? Settings is not null && Intermediate is not null : Signer is not null;
     }
@@ -64,7 +64,7 @@ internal sealed class CAState
 
     public string TrustDomain => SpiffeId.GetTrustDomain(Configuration?.ClusterID ?? "");
 
-    private static Signer? SignerOf(CAProviderState? provider, CARoot? active, bool isPrimary)
+    private static Signer? FindSigner(CAProviderState? provider, CARoot? active, bool isPrimary)
     {
         if (provider is not { PrivateKey.Length: > 0 } || active is null)
         {

@@ -27,7 +27,7 @@ internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time
     {
         var (details, now) = (issuer.GetDetails(pem), time.GetUtcNow());
         if (
-            (Validate(details, uri, issuer.RequestOf(pending.Request).Key) ?? ValidateChain(pem, root, now)) is
+            (Validate(details, uri, issuer.ParseRequest(pending.Request).Key) ?? ValidateChain(pem, root, now)) is
             { } fault
         )
         {

@@ -39,15 +39,15 @@ internal sealed class LeafSigner(
     private readonly SigningLimits _limits = new(seams.Time);
 
     /// <summary>The key and the names in any signing request.</summary>
-    public SigningRequest ContentOf(string pem) =>
+    public SigningRequest ParseContent(string pem) =>
         pem.Length <= RequestLengthMax
-            ? seams.Certificates.RequestOf(pem)
+            ? seams.Certificates.ParseRequest(pem)
             : throw new CAException("the CSR is longer than 64 KiB");
 
     public LeafRequest ParseRequest(string pem)
     {
-        var requested = ContentOf(pem);
-        return new LeafRequest(pem, requested, GetValueOrThrow(LeafRules.IdentityOf(requested)));
+        var requested = ParseContent(pem);
+        return new LeafRequest(pem, requested, GetValueOrThrow(LeafRules.ReadIdentity(requested)));
     }
 
     /// <summary>Waits up to half a second until the CA can sign.</summary>
@@ -60,7 +60,7 @@ internal sealed class LeafSigner(
             state = store.Read();
         }
 
-        return ReadyCA.Of(state, providers, seams.Certificates, seams.Time.GetUtcNow(), author);
+        return ReadyCA.Create(state, providers, seams.Certificates, seams.Time.GetUtcNow(), author);
     }
 
     /// <summary>Returns the signed leaf certificate, followed by the intermediates of the active root.</summary>
@@ -106,7 +106,7 @@ internal sealed class LeafSigner(
     )
     {
         var rules = new LeafRules(ca.TrustDomain, settings.Datacenter, settings.Domain);
-        var names = GetValueOrThrow(rules.NamesOf(request.Id, request.Content.Names));
+        var names = GetValueOrThrow(rules.ValidateNames(request.Id, request.Content.Names));
         var leaf = await _limits.RunAsync(
             ca.Settings,
             () => ca.Provider.SignLeafAsync(new(request.Pem, request.Content.Key, names), cancellationToken),

@@ -78,7 +78,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         var isCrossSigned = state.Active is not null && !wanted.ForceWithoutCrossSigning;
         Require(!isCrossSigned || state is { CanSign: true, Settings.DisableCrossSigning: false }, NoCrossSigning);
         var pem = await provider.RootAsync(state, cancellationToken);
-        var root = RootList.RecordOf(pem, _issuer.GetDetails(pem), wanted);
+        var root = RootList.CreateRecord(pem, _issuer.GetDetails(pem), wanted);
         if (root.ID == state.Active?.ID)
         {
             // The new configuration yields the same root certificate, so keep its intermediates.
@@ -122,9 +122,9 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         CancellationToken cancellationToken
     )
     {
-        var names = CANames.OfPrimary(vault.Name, state.TrustDomain, seams.Ids);
+        var names = CANames.CreateForPrimary(vault.Name, state.TrustDomain, seams.Ids);
         var pending = await vault.NewIntermediateAsync(state, names, cancellationToken);
-        var request = new CheckedRequest(pending.Request, _issuer.RequestOf(pending.Request).Key, names);
+        var request = new CheckedRequest(pending.Request, _issuer.ParseRequest(pending.Request).Key, names);
         var pem = await vault.SignIntermediateAsync(request, cancellationToken);
         return await _intermediates.InstallAsync(pending, pem, root, names.Uris[0]);
     }

@@ -12,7 +12,7 @@ internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConf
     private const string Unready = "CA is uninitialized and unable to sign certificates yet";
 
     /// <exception cref="CAException">The CA cannot sign at this time.</exception>
-    public static ReadyCA Of(
+    public static ReadyCA Create(
         CAState state,
         CAProviders providers,
         ICertificateIssuer issuer,

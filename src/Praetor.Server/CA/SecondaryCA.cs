@@ -56,7 +56,7 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
         var root =
             roots.Roots?.FirstOrDefault(it => it.ID == roots.ActiveRootID)
             ?? throw new CAException(RpcErrorCode.NotReady, "the primary datacenter has no active root certificate");
-        var names = CANames.OfSecondary(provider.Name, roots.TrustDomain, seams.Ids);
+        var names = CANames.CreateForSecondary(provider.Name, roots.TrustDomain, seams.Ids);
         var pending = await provider.NewIntermediateAsync(state, names, cancellationToken);
         var request = new CASignRequest
         {

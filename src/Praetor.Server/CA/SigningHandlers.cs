@@ -59,8 +59,8 @@ internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings
         }
 
         var ca = await signer.ReadyAsync(caller.Author, cancellationToken);
-        var requested = signer.ContentOf(request.CSR);
-        var names = CANames.OfSecondary(ca.Provider.Name, ca.TrustDomain, ids);
+        var requested = signer.ParseContent(request.CSR);
+        var names = CANames.CreateForSecondary(ca.Provider.Name, ca.TrustDomain, ids);
         var fault = requested.Names.Uris switch
         {
             { Count: > 1 } uris => string.Create(

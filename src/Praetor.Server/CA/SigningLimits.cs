@@ -30,7 +30,7 @@ internal sealed class SigningLimits(TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var limits = LimitsOf(settings);
+        var limits = GetOrCreateLimits(settings);
         if (limits.Rate is { } rate)
         {
             await Task.Delay(rate.TryReserve(WaitMax) ?? throw new CAException(Rejection), time, cancellationToken);
@@ -61,7 +61,7 @@ internal sealed class SigningLimits(TimeProvider time)
         }
     }
 
-    private Limits LimitsOf(CAProviderConfig settings)
+    private Limits GetOrCreateLimits(CAProviderConfig settings)
     {
         var (rate, count) = (settings.CSRMaxPerSecond, settings.CSRMaxConcurrent);
         lock (_gate)

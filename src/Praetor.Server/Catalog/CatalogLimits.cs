@@ -29,7 +29,7 @@ internal static class CatalogLimits
         }
 
         return CatalogSizes.ValidateServices(
-                services.Sum(it => WireRecords.GetLength(it.Service) + AddressBytesOf(view, it.Service))
+                services.Sum(it => WireRecords.GetLength(it.Service) + EstimateAddressBytes(view, it.Service))
             ) ?? ValidateChecks(view, services, checks);
     }
 
@@ -37,7 +37,7 @@ internal static class CatalogLimits
     /// Estimates the size of the addresses that a terminating gateway's instance stores for its linked services. The
     /// addresses are about as large as the gateway's config entry.
     /// </summary>
-    private static long AddressBytesOf(StateView view, NodeService service) =>
+    private static long EstimateAddressBytes(StateView view, NodeService service) =>
         service.Kind == ServiceKinds.TerminatingGateway
         && view.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, service.Service).Value is { } entry
             ? entry.Content.Encoded.Length

@@ -134,7 +134,7 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                var found = InstancesOf(request, view, watch);
+                var found = ReadInstances(request, view, watch);
                 // Check the service's own permission too, because its proxies are registered under other names.
                 var isHidden =
                     request.Connect && !permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
@@ -161,7 +161,7 @@ internal sealed class CatalogReadHandlers(
         return central is null ? responding : central.UnlessCutOffAsync(responding);
     }
 
-    private static Indexed<IReadOnlyList<ServiceNode>> InstancesOf(
+    private static Indexed<IReadOnlyList<ServiceNode>> ReadInstances(
         ServiceSpecificRequest request,
         StateView view,
         WatchSet? watch
@@ -268,7 +268,7 @@ internal sealed class CatalogReadHandlers(
     ) =>
         ValueTask.FromResult<RpcResult<string>>(
             caller.Permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName)
-                ? store.View().VirtualIPOf(request.ServiceName, request.PeerName)
+                ? store.View().FindVirtualIP(request.ServiceName, request.PeerName)
                 : caller.Permissions.Denial(AclResource.Service, AclAccess.Read, request.ServiceName)
         );
 

@@ -149,7 +149,7 @@ internal static class CatalogRules
         }
 
         var normalized = NamedPorts.Normalize(service);
-        return ServiceKindRules.FaultsOf(normalized) is { Count: > 0 } faults
+        return ServiceKindRules.ListFaults(normalized) is { Count: > 0 } faults
             ? RpcError.Invalid(MultiError.Format(faults))
             : normalized with
             {
@@ -177,7 +177,7 @@ internal static class CatalogRules
                 // Log the request's spelling, because ACL rules and older Consul servers compare names exactly.
                 Node = check.Node.Length == 0 || NameCase.Same(check.Node, request.Node) ? request.Node : check.Node,
                 // Derive the type only here, because checks in a transaction do not get a derived type.
-                Type = check.Type.Length > 0 ? check.Type : CheckTypeNames.Of(check.Definition),
+                Type = check.Type.Length > 0 ? check.Type : CheckTypeNames.Detect(check.Definition),
             };
             if (CatalogSizes.ValidateNames(completed) is { } tooLong)
             {

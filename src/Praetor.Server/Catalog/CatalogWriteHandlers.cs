@@ -48,7 +48,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         }
 
         using var hold = await locks.LockAsync(
-            RecordsOf(completed, permissions),
+            ListRecordKeys(completed, permissions),
             caller,
             () => GetPermissions(caller).Register(completed)
         );
@@ -57,7 +57,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return since;
         }
 
-        if (UnknownServiceOf(completed) is { } unknown)
+        if (FindUnknownService(completed) is { } unknown)
         {
             return RpcError.Invalid(unknown);
         }
@@ -125,7 +125,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         }
 
         using var hold = await locks.LockAsync(
-            RecordsOf(request),
+            ListRecordKeys(request),
             caller,
             () => GetPermissions(caller).Deregister(request)
         );
@@ -136,25 +136,25 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
     private CatalogWritePermissions GetPermissions(Caller caller) => new(caller.Permissions, store.View());
 
     // Evaluated lazily, because the keys are not needed if ACLs are disabled.
-    private static IEnumerable<RecordKey> RecordsOf(RegisterRequest request, CatalogWritePermissions permissions)
+    private static IEnumerable<RecordKey> ListRecordKeys(RegisterRequest request, CatalogWritePermissions permissions)
     {
-        var node = permissions.ChangesNode(request) ? RecordKey.OfNode(request.Node, request.ID) : [];
-        RecordKey[] service = request.Service is { ID: var id } ? [RecordKey.OfService(request.Node, id)] : [];
-        foreach (var record in node.Concat(service).Concat((request.Checks ?? []).SelectMany(RecordKey.OfCheck)))
+        var node = permissions.ChangesNode(request) ? RecordKey.ForNode(request.Node, request.ID) : [];
+        RecordKey[] service = request.Service is { ID: var id } ? [RecordKey.ForService(request.Node, id)] : [];
+        foreach (var record in node.Concat(service).Concat((request.Checks ?? []).SelectMany(RecordKey.ForCheck)))
         {
             yield return record;
         }
     }
 
-    private static RecordKey[] RecordsOf(DeregisterRequest request) =>
-        request.ServiceID.Length > 0 ? [RecordKey.OfService(request.Node, request.ServiceID)]
-        : request.CheckID.Length > 0 ? [RecordKey.OfCheck(request.Node, request.CheckID)]
-        : RecordKey.OfNode(request.Node, "");
+    private static RecordKey[] ListRecordKeys(DeregisterRequest request) =>
+        request.ServiceID.Length > 0 ? [RecordKey.ForService(request.Node, request.ServiceID)]
+        : request.CheckID.Length > 0 ? [RecordKey.ForCheck(request.Node, request.CheckID)]
+        : RecordKey.ForNode(request.Node, "");
 
     /// <summary>
     /// Returns an error text for the first check whose service is in neither the request nor the catalog, or null.
     /// </summary>
-    private string? UnknownServiceOf(RegisterRequest request)
+    private string? FindUnknownService(RegisterRequest request)
     {
         foreach (var check in request.Checks ?? [])
         {

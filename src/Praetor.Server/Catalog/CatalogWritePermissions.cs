@@ -113,7 +113,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return ofReplaced;
         }
 
-        return permissions.RequireForCode(NewCodeOf(view, node, service));
+        return permissions.RequireForCode(FindNewCode(view, node, service));
     }
 
     /// <param name="check">
@@ -163,7 +163,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
     /// such code needs a permission, because an agent merges the config entries into a registration and sends the
     /// result with the proxy's token.
     /// </summary>
-    private static IEnumerable<string> NewCodeOf(StateView view, string node, NodeService service)
+    private static IEnumerable<string> FindNewCode(StateView view, string node, NodeService service)
     {
         if (!ProxyCode.In(service.Proxy).Any())
         {

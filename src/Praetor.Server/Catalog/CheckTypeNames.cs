@@ -7,7 +7,7 @@ namespace Praetor.Server.Catalog;
 internal static class CheckTypeNames
 {
     /// <summary>Returns the type's name, or an empty string if the definition is incomplete.</summary>
-    public static string Of(HealthCheckDefinition definition) =>
+    public static string Detect(HealthCheckDefinition definition) =>
         definition switch
         {
             { AliasNode.Length: > 0 } or { AliasService.Length: > 0 } => "alias",

@@ -42,7 +42,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                 var readable = Readable(view.NodeDumps(watch, request.PeerName), permissions);
                 var imported = Readable(
                     request.PeerName.Length == 0
-                        ? OfAllPeers(view, watch, peer => view.NodeDumps(watch, peer))
+                        ? ReadAllPeers(view, watch, peer => view.NodeDumps(watch, peer))
                         : new(0, []),
                     permissions
                 );
@@ -102,7 +102,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                     : view.AllInstances(watch, peer: "");
                 var isWhole = isOwn && !request.NodesOnly;
                 var imported =
-                    isWhole ? OfAllPeers(view, watch, peer => view.AllInstances(watch, peer))
+                    isWhole ? ReadAllPeers(view, watch, peer => view.AllInstances(watch, peer))
                     : isOwn ? new(0, [])
                     : view.AllInstances(watch, request.PeerName);
                 var links = isWhole ? new GatewayLinks(view, watch).All() : new(0, []);
@@ -133,7 +133,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         );
 
     /// <summary>Runs a read for each peering in name order, and concatenates the results.</summary>
-    private static Indexed<IReadOnlyList<T>> OfAllPeers<T>(
+    private static Indexed<IReadOnlyList<T>> ReadAllPeers<T>(
         StateView view,
         WatchSet? watch,
         Func<string, Indexed<IReadOnlyList<T>>> read
@@ -165,7 +165,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
 
     private static GatewayServiceDump Behind(string gateway, StateView view, WatchSet? watch, Authorizer permissions)
     {
-        var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
+        var (index, links) = new GatewayLinks(view, watch).ListForGateway(gateway);
         var dump = new List<GatewayInstance>();
         var readableLinks = permissions.Readable(links, CanRead);
         var isFiltered = readableLinks.Count < links.Count;
@@ -208,7 +208,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                 caller,
                 (view, watch, permissions) =>
                 {
-                    var (index, links) = new GatewayLinks(view, watch).OfGateway(request.ServiceName);
+                    var (index, links) = new GatewayLinks(view, watch).ListForGateway(request.ServiceName);
                     var readable = permissions.Readable(links, CanRead);
                     return new IndexedGatewayServices
                     {

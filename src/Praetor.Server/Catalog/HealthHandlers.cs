@@ -171,7 +171,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         RecordFilter<CheckServiceNode> filter
     )
     {
-        var found = InstancesOf(request, view, watch);
+        var found = ReadInstances(request, view, watch);
         var readable = found with { Value = permissions.Readable(found.Value, CatalogPermissions.CanRead) };
         var (index, instances) = central?.Merge(readable, view, watch) ?? readable;
         var wanted = request.Select(filter.Apply(instances));
@@ -183,7 +183,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         };
     }
 
-    private static Indexed<IReadOnlyList<CheckServiceNode>> InstancesOf(
+    private static Indexed<IReadOnlyList<CheckServiceNode>> ReadInstances(
         ServiceSpecificRequest request,
         StateView view,
         WatchSet? watch
@@ -219,11 +219,11 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                 },
                 caller,
                 (view, _, permissions) =>
-                    new ServiceVersions { Services = [.. VersionsOf(request, view, permissions)] },
+                    new ServiceVersions { Services = [.. ListVersions(request, view, permissions)] },
                 cancellationToken
             );
 
-    private static IEnumerable<ServiceVersion> VersionsOf(
+    private static IEnumerable<ServiceVersion> ListVersions(
         ServiceVersionsRequest request,
         StateView view,
         Authorizer permissions

@@ -142,7 +142,7 @@ internal sealed partial class MemberReconciler(
             return await WriteWithoutServiceAsync(member, cancellationToken);
         }
 
-        if (MemberRegistration.IsAgentOf(member, settings.Datacenter))
+        if (MemberRegistration.IsAgentInDatacenter(member, settings.Datacenter))
         {
             return await WriteAsync(member, cancellationToken);
         }
@@ -188,7 +188,7 @@ internal sealed partial class MemberReconciler(
             : null;
 
     private RpcError? ValidateTakeover(Node external, SerfMember? member) =>
-        member?.Status == MemberStatus.Alive && MemberRegistration.IsAgentOf(member, settings.Datacenter)
+        member?.Status == MemberStatus.Alive && MemberRegistration.IsAgentInDatacenter(member, settings.Datacenter)
             ? RpcError.Invalid(
                 $"node {GoQuote.Quote(external.Name)} was registered without an agent. To take the node over, "
                     + "the agent needs an ACL token with node:write for it"
@@ -287,7 +287,7 @@ internal sealed partial class MemberReconciler(
     {
         var names = Names(members);
         return _reconciled
-            .Where(it => MemberRegistration.IsAgentOf(it, settings.Datacenter) && !names.Contains(it.Name))
+            .Where(it => MemberRegistration.IsAgentInDatacenter(it, settings.Datacenter) && !names.Contains(it.Name))
             .Select(static it => it.Name);
     }
 

@@ -18,7 +18,7 @@ internal static class MemberRegistration
     public const string ServiceName = "consul";
 
     /// <summary>Whether a member belongs in the catalog: it is an agent of this datacenter.</summary>
-    public static bool IsAgentOf(SerfMember member, string datacenter) =>
+    public static bool IsAgentInDatacenter(SerfMember member, string datacenter) =>
         member.Tags.GetValueOrDefault("role") is MemberRoles.Server or MemberRoles.Client
         && member.Tags.GetValueOrDefault("dc") == datacenter;
 
@@ -113,7 +113,7 @@ internal static class MemberRegistration
 
     private static RegisterRequest Registration(SerfMember member, string datacenter, string status, string output)
     {
-        var version = MemberVersion.TextOf(member.Tags);
+        var version = MemberVersion.ReadText(member.Tags);
         return new RegisterRequest
         {
             Datacenter = datacenter,

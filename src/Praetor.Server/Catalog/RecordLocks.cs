@@ -119,18 +119,18 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
 internal readonly record struct RecordKey(int Hash)
 {
     /// <summary>A node is found by its name, and by its ID.</summary>
-    public static RecordKey[] OfNode(string name, string id) =>
+    public static RecordKey[] ForNode(string name, string id) =>
         id.Length > 0 ? [Create('n', name, ""), Create('n', "", id)] : [Create('n', name, "")];
 
-    public static RecordKey OfService(string node, string id) => Create('s', node, id);
+    public static RecordKey ForService(string node, string id) => Create('s', node, id);
 
-    public static RecordKey OfCheck(string node, string id) => Create('c', node, id);
+    public static RecordKey ForCheck(string node, string id) => Create('c', node, id);
 
     /// <summary>Returns the keys of the check and of the service instance that determines its permissions.</summary>
-    public static RecordKey[] OfCheck(HealthCheck check) =>
+    public static RecordKey[] ForCheck(HealthCheck check) =>
         check.ServiceID.Length > 0
-            ? [OfCheck(check.Node, check.CheckID), OfService(check.Node, check.ServiceID)]
-            : [OfCheck(check.Node, check.CheckID)];
+            ? [ForCheck(check.Node, check.CheckID), ForService(check.Node, check.ServiceID)]
+            : [ForCheck(check.Node, check.CheckID)];
 
     private static RecordKey Create(char kind, string node, string id) =>
         new(HashCode.Combine(kind, NameCase.Comparer.GetHashCode(node), NameCase.Comparer.GetHashCode(id)));

@@ -189,7 +189,7 @@ internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, Ti
             return;
         }
 
-        var weight = FeedWeight.Of(changes);
+        var weight = FeedWeight.Estimate(changes);
         lock (_gate)
         {
             AppendLocked(Instances, index, changes, weight);

@@ -87,7 +87,7 @@ internal sealed class ServiceSubject(string service)
             DeletedInstances = names,
             Bytes =
                 written.Sum(Measure)
-                + names.Sum(static it => DeletionBytes + HeapSize.OfText(it.Node) + HeapSize.OfText(it.ServiceID)),
+                + names.Sum(static it => DeletionBytes + HeapSize.EstimateText(it.Node) + HeapSize.EstimateText(it.ServiceID)),
         };
     }
 }

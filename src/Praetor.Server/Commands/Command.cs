@@ -26,7 +26,7 @@ internal static class Command
     {
         var buffer = Scratch ?? new ArrayBufferWriter<byte>(512);
         buffer.ResetWrittenCount();
-        buffer.GetSpan(1)[0] = FirstByteOf(type);
+        buffer.GetSpan(1)[0] = EncodeFirstByte(type);
         buffer.Advance(1);
         WireRecords.Encode(record, buffer);
         Scratch = buffer.Capacity <= ScratchBytesMax ? buffer : null;
@@ -38,7 +38,7 @@ internal static class Command
         where T : IWireRecord<T>
     {
         var buffer = new ArrayBufferWriter<byte>(512);
-        buffer.GetSpan(1)[0] = FirstByteOf(type);
+        buffer.GetSpan(1)[0] = EncodeFirstByte(type);
         buffer.Advance(1);
         var writer = new MsgPackWriter(buffer);
         MsgPackCollections.WriteList(ref writer, records, static (ref to, record) => record.WriteMsgPack(ref to));
@@ -49,7 +49,7 @@ internal static class Command
     public static ReadOnlyMemory<byte> EncodeMessage(MessageType type, IMessage message)
     {
         var command = new byte[1 + message.CalculateSize()];
-        command[0] = FirstByteOf(type);
+        command[0] = EncodeFirstByte(type);
         message.WriteTo(command.AsSpan(1));
         return command;
     }
@@ -58,7 +58,7 @@ internal static class Command
     /// Sets the ignore-unknown flag for every type except those that Consul 1.16 writes without it. New types therefore
     /// get the flag too. Without the flag, an unknown type crashes a Consul server at every start.
     /// </summary>
-    private static byte FirstByteOf(MessageType type) =>
+    private static byte EncodeFirstByte(MessageType type) =>
         type
             is MessageType.Register
                 or MessageType.Deregister

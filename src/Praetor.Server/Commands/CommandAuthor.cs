@@ -35,7 +35,7 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// </summary>
     public ReadOnlyMemory<byte> AddTo(ReadOnlyMemory<byte> command)
     {
-        if (AccessorId is not { Length: > 0 } author || MapOf(command.Span, out var kind) is not { IsEmpty: false } map)
+        if (AccessorId is not { Length: > 0 } author || FindMap(command.Span, out var kind) is not { IsEmpty: false } map)
         {
             return command;
         }
@@ -63,9 +63,9 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// <summary>
     /// Returns the accessor ID in an applied command, or an empty string if the command has no author.
     /// </summary>
-    public static string Of(ReadOnlySpan<byte> command)
+    public static string Read(ReadOnlySpan<byte> command)
     {
-        var reader = new MsgPackReader(MapOf(command, out _));
+        var reader = new MsgPackReader(FindMap(command, out _));
         return
             !reader.IsAtEnd
             && reader.EnterMap() > 0
@@ -79,7 +79,7 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// Returns the command's msgpack map, or an empty span for lists and protobuf. A config entry command is a byte
     /// string that holds the kind and then the map.
     /// </summary>
-    private static ReadOnlySpan<byte> MapOf(ReadOnlySpan<byte> command, out ReadOnlySpan<byte> kind)
+    private static ReadOnlySpan<byte> FindMap(ReadOnlySpan<byte> command, out ReadOnlySpan<byte> kind)
     {
         kind = [];
         var type = (MessageType)(command[0] & ~Command.IgnoreUnknownFlag);

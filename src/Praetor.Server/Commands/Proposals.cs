@@ -50,7 +50,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ResultOf(await AppendAsync(Command.Encode(type, command), cancellationToken), ToEmptyReply);
+        ToResult(await AppendAsync(Command.Encode(type, command), cancellationToken), ToEmptyReply);
 
     /// <summary>
     /// Writes system metadata that a restore must keep. A restore copies such records while it holds the gate, so it
@@ -172,7 +172,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         );
 
     /// <summary>Returns the error for a command without a condition that was not applied, or null.</summary>
-    public static RpcError? ErrorOf(ProposeOutcome outcome) => ResultOf(outcome, ToEmptyReply).Error;
+    public static RpcError? ToError(ProposeOutcome outcome) => ToResult(outcome, ToEmptyReply).Error;
 
     private ValueTask<RpcResult<TReply>> ProposeRecordAsync<TCommand, TReply>(
         MessageType type,
@@ -234,7 +234,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             var outcome = reservation.IsMeasured
                 ? await AppendWholeAsync(author.AddTo(command), cancellationToken)
                 : await AppendAsync(author.AddTo(command), cancellationToken);
-            return ResultOf(outcome, replyOf);
+            return ToResult(outcome, replyOf);
         }
         finally
         {
@@ -247,7 +247,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
             ? raft.ProposeAsync(command, LogEntryType.Command, cancellationToken)
             : AppendWholeAsync(command, cancellationToken);
 
-    private static RpcResult<TReply> ResultOf<TReply>(ProposeOutcome outcome, Func<ApplyResult?, TReply> replyOf) =>
+    private static RpcResult<TReply> ToResult<TReply>(ProposeOutcome outcome, Func<ApplyResult?, TReply> replyOf) =>
         outcome.Status switch
         {
             ProposeStatus.Applied when outcome.Response is CommandResult.Rejected rejected => RpcError.FromRejection(

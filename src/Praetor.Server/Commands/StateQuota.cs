@@ -125,7 +125,7 @@ internal sealed partial class StateQuota(
         }
 
         // A check-and-set that is going to fail may use the reserve, so that its client gets the usual response.
-        var growth = GrowthOf(command, out var conditionFails);
+        var growth = MeasureGrowth(command, out var conditionFails);
         if (
             growth == 0
             || TryReserve(growth, quota - Bytes)
@@ -165,7 +165,7 @@ internal sealed partial class StateQuota(
     /// <summary>
     /// Applies the command to a copy of the state, so that no kind of command needs an estimate of its own.
     /// </summary>
-    private long GrowthOf(ReadOnlySpan<byte> command, out bool conditionFails)
+    private long MeasureGrowth(ReadOnlySpan<byte> command, out bool conditionFails)
     {
         conditionFails = false;
         if (QuotaRules.IsDeletion(command))

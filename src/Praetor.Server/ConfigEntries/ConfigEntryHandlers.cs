@@ -84,7 +84,7 @@ internal sealed class ConfigEntryHandlers(
         EntryLimits limits
     )
     {
-        var decision = EntryDecision.OfWrite(request.Entry, view.EntrySet(null).Value, limits.IsLimited);
+        var decision = EntryDecision.DecideWrite(request.Entry, view.EntrySet(null).Value, limits.IsLimited);
         if (!decision.TryGet(out var entry, out var rejection))
         {
             return rejection;

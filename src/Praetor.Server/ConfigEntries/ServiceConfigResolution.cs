@@ -36,7 +36,7 @@ internal static class ServiceConfigResolution
         // Decode each config entry only once, even if the request spells the service in different cases.
         var protocols = new Dictionary<string, string>(NameCase.Comparer);
         return
-            Upstreams(request, reply, service.UpstreamConfig, ProtocolOf) is { } upstreams
+            Upstreams(request, reply, service.UpstreamConfig, ResolveProtocol) is { } upstreams
             && MergedBytes(request, upstreams) <= SizeLimits.Proxies.CentralUpstreamBytes
             ? reply with
             {
@@ -44,7 +44,7 @@ internal static class ServiceConfigResolution
             }
             : null;
 
-        string ProtocolOf(string upstream)
+        string ResolveProtocol(string upstream)
         {
             if (!protocols.TryGetValue(upstream, out var protocol))
             {

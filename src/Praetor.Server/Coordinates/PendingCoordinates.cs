@@ -39,7 +39,7 @@ internal sealed class PendingCoordinates(int placesMax)
             {
                 _places[position] = place;
             }
-            else if (_places.Count == placesMax || _namesLength + LengthOf(key) > NamesLengthMax)
+            else if (_places.Count == placesMax || _namesLength + MeasureLength(key) > NamesLengthMax)
             {
                 _discarded++;
             }
@@ -47,7 +47,7 @@ internal sealed class PendingCoordinates(int placesMax)
             {
                 _positions.Add(key, _places.Count);
                 _places.Add(place);
-                _namesLength += LengthOf(key);
+                _namesLength += MeasureLength(key);
             }
         }
 
@@ -80,5 +80,5 @@ internal sealed class PendingCoordinates(int placesMax)
         }
     }
 
-    private static int LengthOf((string Node, string Segment) key) => key.Node.Length + key.Segment.Length;
+    private static int MeasureLength((string Node, string Segment) key) => key.Node.Length + key.Segment.Length;
 }

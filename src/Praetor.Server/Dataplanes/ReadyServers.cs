@@ -113,8 +113,8 @@ internal sealed class ReadyServers(
             select new ReadyServer
             {
                 Id = member.Id,
-                Address = HostOf(member.Address.Address),
-                WanAddress = HostOf(remote.Address.Address),
+                Address = ParseHost(member.Address.Address),
+                WanAddress = ParseHost(remote.Address.Address),
                 Version = member.Version?.ToString() ?? "",
             },
         ];
@@ -139,5 +139,5 @@ internal sealed class ReadyServers(
     }
 
     // Parsing cannot fail, because a member's address is formatted from an IP endpoint.
-    private static string HostOf(string address) => IPText.ParseEndPoint(address).Address.ToString();
+    private static string ParseHost(string address) => IPText.ParseEndPoint(address).Address.ToString();
 }

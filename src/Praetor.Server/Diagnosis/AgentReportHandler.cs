@@ -55,7 +55,7 @@ internal sealed class AgentReportHandler(
             BackupsPaused = plan is not null && BackupPlans.IsPaused(store.View(), watch: null),
             RecoveryKeyUnusable = new BackupIdentity(store, settings, seams).HasUnusableKey,
             BackupInterval = GoDuration.From(
-                plan?.Interval ?? BackupRecords.OfSnapshotAgent(store.View())?.Interval ?? TimeSpan.Zero
+                plan?.Interval ?? BackupRecords.FindSnapshotAgentRecord(store.View())?.Interval ?? TimeSpan.Zero
             ),
             BackupFailure = backups.Failure,
             StateBytes = quota.Bytes,

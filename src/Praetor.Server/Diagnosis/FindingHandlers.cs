@@ -75,15 +75,15 @@ internal sealed class FindingHandlers(
             Findings =
             [
                 .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
-                .. CatalogFindings.Of(catalog, service => starting.Value.Contains(service)),
+                .. CatalogFindings.Examine(catalog, service => starting.Value.Contains(service)),
                 .. Worst(RouteFindings.List(ListRoutes(view).Where(it => permissions.CanRead(it)))),
-                .. Worst(MeshFindings.OfProxies(registered, now)),
-                .. Worst(MeshFindings.OfCalls(traffic).Concat(MeshFindings.FindMissingRoutes(traffic, now))),
-                .. MeshFindings.OfIdleMesh(registered, traffic, now),
-                .. SigningFindings.Of(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
+                .. Worst(MeshFindings.CheckProxies(registered, now)),
+                .. Worst(MeshFindings.CheckCalls(traffic).Concat(MeshFindings.FindMissingRoutes(traffic, now))),
+                .. MeshFindings.CheckIdleMesh(registered, traffic, now),
+                .. SigningFindings.Examine(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
                 .. Worst(LossesFor(permissions, view, events)),
                 .. replication.List(permissions),
-                .. ProxyVersionFindings.Of(registered),
+                .. ProxyVersionFindings.Examine(registered),
             ],
             Problems = [.. isOfCA[false]],
         };
@@ -193,7 +193,7 @@ internal sealed class FindingHandlers(
         return losses.FirstOrDefault(it => it.ID == request.ID) is { } loss
             ? await proposals.ProposeAsync(
                 MessageType.Journal,
-                Losses.DismissalOf(loss),
+                Losses.BuildDismissal(loss),
                 caller.Author,
                 cancellationToken
             )

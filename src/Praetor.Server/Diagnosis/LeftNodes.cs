@@ -54,10 +54,10 @@ internal static class LeftNodes
             let isClient = !all.Contains(CatalogFindings.ServersService, StringComparer.Ordinal)
             let isOverdue = isClient && absence > RestartTimeMax && isAdmitted(it.Node)
             where isOverdue || services.Count > 0
-            select Of(it, services, isOverdue);
+            select Report(it, services, isOverdue);
     }
 
-    private static Finding Of(JournalEvent departure, List<string> services, bool isOverdue)
+    private static Finding Report(JournalEvent departure, List<string> services, bool isOverdue)
     {
         var more = services.Count > NamesMax ? Invariant($" and {services.Count - NamesMax} more") : "";
         var effect = isOverdue ? ". Its host cannot resolve the names of services" : "";

@@ -20,7 +20,7 @@ internal static class Losses
     /// Builds the event that dismisses a loss. The event follows the loss in the same journal queue, so the journal
     /// never drops the dismissal first.
     /// </summary>
-    public static JournalEvent DismissalOf(Finding loss) =>
+    public static JournalEvent BuildDismissal(Finding loss) =>
         new()
         {
             Kind = loss.Service.Length > 0 ? JournalKinds.Service : JournalKinds.Node,

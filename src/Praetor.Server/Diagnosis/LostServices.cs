@@ -35,10 +35,10 @@ internal static class LostServices
         var checks = events
             .Where(static it => it.Kind == JournalKinds.Check)
             .ToLookup(static it => it.Service, NameCase.Comparer);
-        return removals.Select(it => Of(it, members[it.Node], checks[it.Service])).OfType<Finding>();
+        return removals.Select(it => Examine(it, members[it.Node], checks[it.Service])).OfType<Finding>();
     }
 
-    private static Finding? Of(JournalEvent removal, IEnumerable<JournalEvent> member, IEnumerable<JournalEvent> checks)
+    private static Finding? Examine(JournalEvent removal, IEnumerable<JournalEvent> member, IEnumerable<JournalEvent> checks)
     {
         var hasFailed = member.LastOrDefault(it => it.Index < removal.Index)?.Action == "failed";
         if (member.Any(it => it.Index == removal.Index && it.Action == "left"))

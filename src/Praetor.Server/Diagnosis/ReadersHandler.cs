@@ -33,6 +33,6 @@ internal sealed class ReadersHandler(RecentReads? reads, ServerSettings settings
             return ofName;
         }
 
-        return reads?.Of(request) ?? ReaderList.Empty;
+        return reads?.FindReaders(request) ?? ReaderList.Empty;
     }
 }

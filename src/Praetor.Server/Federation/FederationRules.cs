@@ -55,7 +55,7 @@ internal static class FederationRules
     /// <param name="states">All federation states.</param>
     /// <param name="datacenter">The datacenter of the gateways.</param>
     /// <param name="isRemote">Whether the caller is in another datacenter.</param>
-    public static IEnumerable<DnsEndPoint> GatewaysOf(
+    public static IEnumerable<DnsEndPoint> ListGateways(
         IReadOnlyList<FederationState> states,
         string datacenter,
         bool isRemote

@@ -41,13 +41,13 @@ public sealed class GatewayLocator
         var states = _states();
         lock (_gate)
         {
-            var local = PickLocked(FederationRules.GatewaysOf(states, _settings.Datacenter, isRemote: false));
+            var local = PickLocked(FederationRules.ListGateways(states, _settings.Datacenter, isRemote: false));
             if (datacenter != _settings.PrimaryDatacenter)
             {
                 return local;
             }
 
-            var primary = PickLocked(FederationRules.GatewaysOf(states, datacenter, isRemote: true).Union(_configured));
+            var primary = PickLocked(FederationRules.ListGateways(states, datacenter, isRemote: true).Union(_configured));
             return _failures < FailuresMax ? [.. local, .. primary] : [.. primary, .. local];
         }
     }
@@ -61,7 +61,7 @@ public sealed class GatewayLocator
             .. states
                 .Select(static it => it.Datacenter)
                 .Where(it =>
-                    it != _settings.Datacenter && FederationRules.GatewaysOf(states, it, isRemote: true).Any()
+                    it != _settings.Datacenter && FederationRules.ListGateways(states, it, isRemote: true).Any()
                 ),
         ];
     }

@@ -26,10 +26,10 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
     private EntrySet Entries => _entries.Value;
 
     /// <summary>The links of all gateways.</summary>
-    public Indexed<IReadOnlyList<GatewayService>> All() => Expand([.. Kinds.SelectMany(Entries.OfKind)]);
+    public Indexed<IReadOnlyList<GatewayService>> All() => Expand([.. Kinds.SelectMany(Entries.ListKind)]);
 
     /// <summary>The links of one gateway, by service and port.</summary>
-    public Indexed<IReadOnlyList<GatewayService>> OfGateway(string name) =>
+    public Indexed<IReadOnlyList<GatewayService>> ListForGateway(string name) =>
         Expand([.. Kinds.Select(kind => Entries.Find(kind, name)).OfType<ConfigEntry>()]);
 
     /// <summary>
@@ -38,8 +38,8 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
     /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> IngressInstances(string service)
     {
-        List<ConfigEntry> gateways = [.. Entries.OfKind(ConfigEntryKinds.IngressGateway)];
-        var index = IndexOf(gateways);
+        List<ConfigEntry> gateways = [.. Entries.ListKind(ConfigEntryKinds.IngressGateway)];
+        var index = ComputeIndex(gateways);
         var instances = new List<CheckServiceNode>();
         foreach (
             var gateway in gateways.Where(it =>
@@ -68,19 +68,19 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
             select link with
             {
                 Service = new ServiceName { Name = name },
-                ServiceKind = KindOf(name),
+                ServiceKind = Classify(name),
             };
         var ordered = links
             .OrderBy(static link => NameCase.Lower(link.Service.Name), StringComparer.Ordinal)
             .ThenBy(static link => (link.Port, link.FromWildcard))
             .DistinctBy(static link => (link.Gateway.Name, NameCase.Lower(link.Service.Name), link.Port));
-        return new(IndexOf(gateways), [.. ordered]);
+        return new(ComputeIndex(gateways), [.. ordered]);
     }
 
     /// <summary>
     /// With a wildcard, the index covers all config entries, because matches also depend on protocols.
     /// </summary>
-    private ulong IndexOf(List<ConfigEntry> gateways) =>
+    private ulong ComputeIndex(List<ConfigEntry> gateways) =>
         Math.Max(
             Math.Max(view.GatewayServicesIndex(watch), gateways.Count > 0 ? view.ServiceNamesIndex(watch) : 0),
             gateways.SelectMany(ListedBy).Any(static link => link.FromWildcard) ? _entries.Index : 0
@@ -102,12 +102,12 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
                 && Protocols.Resolve(Entries, service) == wildcard.Protocol
             : view.IsOutsideMesh(service);
 
-    private string KindOf(string service) =>
-        InstancesOf(service).Any() ? "service"
+    private string Classify(string service) =>
+        ListInstances(service).Any() ? "service"
         : IsDestination(service) ? "destination"
         : "";
 
-    private IEnumerable<NodeService> InstancesOf(string service) =>
+    private IEnumerable<NodeService> ListInstances(string service) =>
         view.CheckServiceNodes(null, service, peer: "")
             .Value.Select(static it => it.Service)
             .OfType<NodeService>()
@@ -120,14 +120,14 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
         gateway.Kind == ConfigEntryKinds.IngressGateway
             ? from listener in gateway.As<IngressGateway>().Listeners ?? []
             from service in listener.Services ?? []
-            select LinkOf(gateway, service.Name) with
+            select CreateLink(gateway, service.Name) with
             {
                 Port = listener.Port,
                 Protocol = listener.Protocol,
                 Hosts = service.Hosts ?? [],
             }
             : from service in gateway.As<TerminatingGateway>().Services ?? []
-            select LinkOf(gateway, service.Name) with
+            select CreateLink(gateway, service.Name) with
             {
                 CAFile = service.CAFile,
                 CertFile = service.CertFile,
@@ -136,7 +136,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
                 DisableAutoHostRewrite = service.DisableAutoHostRewrite,
             };
 
-    private static GatewayService LinkOf(ConfigEntry gateway, string service) =>
+    private static GatewayService CreateLink(ConfigEntry gateway, string service) =>
         new()
         {
             Gateway = new ServiceName { Name = gateway.Name },

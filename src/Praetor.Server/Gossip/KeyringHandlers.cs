@@ -36,7 +36,7 @@ internal sealed class KeyringHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (OperationOf(request.Operation) is not { } operation)
+        if (ParseOperation(request.Operation) is not { } operation)
         {
             return RpcError.Invalid($"unknown keyring operation: {request.Operation}");
         }
@@ -74,7 +74,7 @@ internal sealed class KeyringHandlers(
         return new KeyringResponses { Responses = responses };
     }
 
-    private static KeyOperation? OperationOf(string operation) =>
+    private static KeyOperation? ParseOperation(string operation) =>
         operation switch
         {
             KeyringOperation.List => KeyOperation.List,

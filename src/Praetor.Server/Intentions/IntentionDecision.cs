@@ -26,7 +26,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     /// <param name="op">One of the operations of <see cref="IntentionRequest"/>.</param>
     /// <param name="requested">The intention in the request.</param>
     /// <param name="newId">The ID that a created intention gets.</param>
-    public RpcResult<IntentionMutation?> Of(string op, Intention requested, string newId)
+    public RpcResult<IntentionMutation?> Decide(string op, Intention requested, string newId)
     {
         if (ValidateFields(requested) is { } fault)
         {
@@ -95,7 +95,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         return new IntentionMutation
         {
             Destination = new ServiceName { Name = requested.DestinationName },
-            Value = new(LegacySourceOf(requested with { ID = id })),
+            Value = new(ToLegacySource(requested with { ID = id })),
         };
     }
 
@@ -110,9 +110,9 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             stored.DestinationName != requested.DestinationName
                 ? "Cannot modify Destination partition/namespace/name for an intention once it exists."
                 : IntentionRules.ValidateLegacy(requested);
-        return ErrorOf(fault)
+        return ToError(fault)
             ?? RpcResult.Success<IntentionMutation?>(
-                new() { ID = requested.ID, Value = new(LegacySourceOf(requested with { ID = stored.ID })) }
+                new() { ID = requested.ID, Value = new(ToLegacySource(requested with { ID = stored.ID })) }
             );
     }
 
@@ -123,7 +123,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             return denial;
         }
 
-        var fault = ValidateUpsert(requested, EntryOf(requested.DestinationName)) ?? ValidatePeer(requested);
+        var fault = ValidateUpsert(requested, FindEntry(requested.DestinationName)) ?? ValidatePeer(requested);
         if (fault is not null)
         {
             return RpcError.Invalid(fault);
@@ -131,7 +131,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
 
         return ByName(requested) with
         {
-            Value = new(IntentionSet.SourceOf(requested)),
+            Value = new(IntentionSet.ToSource(requested)),
         };
     }
 
@@ -180,7 +180,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             return RpcResult.Success<IntentionMutation?>(null);
         }
 
-        return ErrorOf(ValidatePeer(requested)) ?? RpcResult.Success<IntentionMutation?>(ByName(requested));
+        return ToError(ValidatePeer(requested)) ?? RpcResult.Success<IntentionMutation?>(ByName(requested));
     }
 
     /// <summary>Returns the intention with the ID, or an error if the token may not change it.</summary>
@@ -206,7 +206,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     private RpcError? Authorize(string destination) =>
         destination.Length > 0
         && permissions.Allows(AclResource.Intention, AclAccess.Write, destination)
-        && permissions.Allows(AclResource.Intention, AclAccess.Write, EntryOf(destination)?.Name ?? destination)
+        && permissions.Allows(AclResource.Intention, AclAccess.Write, FindEntry(destination)?.Name ?? destination)
             ? null
             : RpcError.PermissionDenied;
 
@@ -215,7 +215,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     /// belong to a peer or a sameness group.
     /// </summary>
     private string? ValidatePeer(Intention requested) =>
-        EntryOf(requested.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == requested.SourceName) switch
+        FindEntry(requested.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == requested.SourceName) switch
         {
             { Peer: [_, ..] peer } =>
                 $"The peer {GoQuote.Quote(peer)} has a source of the same name. Use config entries instead",
@@ -224,12 +224,12 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             _ => null,
         };
 
-    private ServiceIntentions? EntryOf(string destination) =>
+    private ServiceIntentions? FindEntry(string destination) =>
         view.ConfigEntry(null, ConfigEntryKinds.ServiceIntentions, destination).Value?.As<ServiceIntentions>();
 
     /// <summary>Sets both times to now. When the servers apply an update, they keep the stored creation time.</summary>
-    private IntentionSource LegacySourceOf(Intention requested) =>
-        IntentionSet.SourceOf(
+    private IntentionSource ToLegacySource(Intention requested) =>
+        IntentionSet.ToSource(
             requested with
             {
                 SourceType = IntentionSource.ConsulType,
@@ -245,5 +245,5 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             Source = new ServiceName { Name = requested.SourceName },
         };
 
-    private static RpcError? ErrorOf(string? fault) => fault is null ? null : RpcError.Invalid(fault);
+    private static RpcError? ToError(string? fault) => fault is null ? null : RpcError.Invalid(fault);
 }

@@ -38,7 +38,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         table.Add(IntentionMethods.List, ServedBy.UpToDateServer, ListAsync);
         table.Add(IntentionMethods.Match, ServedBy.UpToDateServer, MatchAsync);
         table.Add(IntentionMethods.Check, ServedBy.UpToDateServer, CheckAsync);
-        table.Add(TopologyMethods.GatewayIntentions, ServedBy.UpToDateServer, OfGatewayAsync);
+        table.Add(TopologyMethods.GatewayIntentions, ServedBy.UpToDateServer, MatchGatewayAsync);
     }
 
     private async ValueTask<RpcResult<IndexedIntentions>> GetAsync(
@@ -130,7 +130,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             cancellationToken
         );
 
-    private async ValueTask<RpcResult<IndexedIntentions>> OfGatewayAsync(
+    private async ValueTask<RpcResult<IndexedIntentions>> MatchGatewayAsync(
         IntentionQueryRequest request,
         Caller caller,
         CancellationToken cancellationToken
@@ -147,7 +147,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             view => caller.Permissions.RequireGatewayRead(view, gateway),
             (view, watch, permissions) =>
             {
-                var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
+                var (index, links) = new GatewayLinks(view, watch).ListForGateway(gateway);
                 var services = links.Select(static it => it.Service.Name);
                 return Readable(
                     links.Count == 0

@@ -75,7 +75,7 @@ internal sealed class IntentionWriteHandler(
         var requested = request.Intention?.Value ?? Intention.Empty;
         var id = request.Op == IntentionRequest.Create ? ids.NewUuid() : requested.ID;
         var decision = new IntentionDecision(view, caller.Permissions, GoTime.From(time.GetUtcNow()));
-        if (!decision.Of(request.Op, requested, id).TryGet(out var mutation, out var rejection))
+        if (!decision.Decide(request.Op, requested, id).TryGet(out var mutation, out var rejection))
         {
             return rejection;
         }

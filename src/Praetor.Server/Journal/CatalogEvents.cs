@@ -12,19 +12,19 @@ internal static class CatalogEvents
     [
         ("id", static it => it.ID),
         ("address", static it => it.Address),
-        ("tagged addresses", static it => TextOf(it.TaggedAddresses)),
-        ("meta", static it => TextOf(it.Meta)),
+        ("tagged addresses", static it => FormatMap(it.TaggedAddresses)),
+        ("meta", static it => FormatMap(it.Meta)),
     ];
 
     private static readonly (string Name, Func<NodeService, string> Text)[] ServiceFields =
     [
-        ("address", AddressOf),
+        ("address", FormatAddress),
         ("tags", static it => $"[{string.Join(", ", it.Tags ?? [])}]"),
         ("weights", static it => $"{it.Weights?.Passing}/{it.Weights?.Warning}"),
-        ("meta", static it => TextOf(it.Meta)),
+        ("meta", static it => FormatMap(it.Meta)),
     ];
 
-    public static JournalEvent OfNode(RecordChange change, Node node) =>
+    public static JournalEvent FromNode(RecordChange change, Node node) =>
         new()
         {
             Kind = JournalKinds.Node,
@@ -39,7 +39,7 @@ internal static class CatalogEvents
     /// <summary>
     /// If another service reuses the instance ID, its readers must not see the fields of the previous service.
     /// </summary>
-    public static JournalEvent OfService(RecordChange change, NodeService service) =>
+    public static JournalEvent FromService(RecordChange change, NodeService service) =>
         new()
         {
             Kind = JournalKinds.Service,
@@ -50,14 +50,14 @@ internal static class CatalogEvents
             Detail = ChangeEvents.Shortened(
                 change is (NodeService before, not null, _) && before.Service == service.Service
                     ? Differences((before, service), ServiceFields)
-                    : AddressOf(service)
+                    : FormatAddress(service)
             ),
         };
 
     /// <summary>
     /// Returns null if the status is unchanged, because the output of many checks differs at every run.
     /// </summary>
-    public static JournalEvent? OfCheck(RecordChange change, HealthCheck check)
+    public static JournalEvent? FromCheck(RecordChange change, HealthCheck check)
     {
         var after = change.After as HealthCheck;
         if ((change.Before as HealthCheck)?.Status == after?.Status)
@@ -69,7 +69,7 @@ internal static class CatalogEvents
         return new()
         {
             Kind = isMember ? JournalKinds.Member : JournalKinds.Check,
-            Action = isMember ? MemberActionOf(change) : ChangeEvents.GetAction(change),
+            Action = isMember ? ChooseMemberAction(change) : ChangeEvents.GetAction(change),
             Name = check.CheckID,
             Node = check.Node,
             Service = check.ServiceName,
@@ -78,7 +78,7 @@ internal static class CatalogEvents
         };
     }
 
-    private static string MemberActionOf(RecordChange change) =>
+    private static string ChooseMemberAction(RecordChange change) =>
         change switch
         {
             { After: null } => "left",
@@ -96,9 +96,9 @@ internal static class CatalogEvents
             select $"{field.Name}: {texts.Before} -> {texts.After}"
         );
 
-    private static string AddressOf(NodeService service) =>
+    private static string FormatAddress(NodeService service) =>
         service.Port == 0 ? service.Address : $"{service.Address}:{service.Port}";
 
-    private static string TextOf(IReadOnlyDictionary<string, string>? map) =>
+    private static string FormatMap(IReadOnlyDictionary<string, string>? map) =>
         $"[{string.Join(", ", map?.Select(static it => $"{it.Key}={it.Value}") ?? [])}]";
 }

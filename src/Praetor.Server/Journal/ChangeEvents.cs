@@ -27,14 +27,14 @@ internal static class ChangeEvents
     /// <summary>
     /// Returns the event without its position, time and author, or null if the journal ignores the change.
     /// </summary>
-    public static JournalEvent? Of(RecordChange change, KeptKeys kept) =>
+    public static JournalEvent? FromChange(RecordChange change, KeptKeys kept) =>
         (change.After ?? change.Before) switch
         {
-            DirEntry key => OfKey(change, key, kept),
-            HealthCheck { PeerName: "" } check => CatalogEvents.OfCheck(change, check),
-            NodeService { PeerName: "" } service => CatalogEvents.OfService(change, service),
-            Node { PeerName: "" } node => CatalogEvents.OfNode(change, node),
-            ConfigEntry { Kind: not ConfigEntryKinds.BoundApiGateway } entry => OfEntry(change, entry),
+            DirEntry key => FromKey(change, key, kept),
+            HealthCheck { PeerName: "" } check => CatalogEvents.FromCheck(change, check),
+            NodeService { PeerName: "" } service => CatalogEvents.FromService(change, service),
+            Node { PeerName: "" } node => CatalogEvents.FromNode(change, node),
+            ConfigEntry { Kind: not ConfigEntryKinds.BoundApiGateway } entry => FromEntry(change, entry),
             AclToken token => WithValues<AclToken>(
                 Named(change, JournalKinds.Token, token.AccessorID, token.Description),
                 change,
@@ -79,7 +79,7 @@ internal static class ChangeEvents
             ? detail
             : $"{detail.AsSpan(0, DetailLengthMax - (char.IsLowSurrogate(detail[DetailLengthMax]) ? 1 : 0))}...";
 
-    private static JournalEvent OfKey(RecordChange change, DirEntry key, KeptKeys kept)
+    private static JournalEvent FromKey(RecordChange change, DirEntry key, KeptKeys kept)
     {
         var hasSameHolder = key.Session == ((change.Before as DirEntry)?.Session ?? "");
         var named = new JournalEvent
@@ -96,7 +96,7 @@ internal static class ChangeEvents
             : named;
     }
 
-    private static JournalEvent? OfEntry(RecordChange change, ConfigEntry entry)
+    private static JournalEvent? FromEntry(RecordChange change, ConfigEntry entry)
     {
         var named = new JournalEvent
         {

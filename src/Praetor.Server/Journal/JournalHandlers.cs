@@ -97,7 +97,7 @@ internal sealed class JournalHandlers(
                 return new JournalPrefixesReply
                 {
                     Index = index,
-                    Prefixes = KeptKeys.Of(stored, settings.Journal).Prefixes,
+                    Prefixes = KeptKeys.Load(stored, settings.Journal).Prefixes,
                 };
             },
             cancellationToken

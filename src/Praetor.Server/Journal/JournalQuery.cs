@@ -39,7 +39,7 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
         );
         var keepsValues = IsOfOneKey && journal.Kept.Includes(request.Name);
         var groups = IsOfOneKey ? [EventGroups.Get(JournalKinds.Key, keepsValues)] : Groups();
-        return PageOf(readable, disclosure) with
+        return BuildPage(readable, disclosure) with
         {
             KeepsValues = keepsValues && disclosure.CanRead(new() { Kind = JournalKinds.Key, Name = request.Name }),
             KnownSince = groups
@@ -50,7 +50,7 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
         };
     }
 
-    private JournalPage PageOf(IEnumerable<JournalEvent> readable, EventDisclosure disclosure)
+    private JournalPage BuildPage(IEnumerable<JournalEvent> readable, EventDisclosure disclosure)
     {
         var limit = request.Limit > 0 ? Math.Min(request.Limit, LimitMax) : LimitDefault;
         var (events, bytes) = (new List<JournalEvent>(), 0L);

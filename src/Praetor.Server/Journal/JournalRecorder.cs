@@ -32,7 +32,7 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
         var part = 0;
         if ((MessageType)(command[0] & ~Command.IgnoreUnknownFlag) == MessageType.Journal)
         {
-            Add(WireRecords.Decode<JournalEvent>(command[1..]), CommandAuthor.Of(command));
+            Add(WireRecords.Decode<JournalEvent>(command[1..]), CommandAuthor.Read(command));
         }
 
         string? author = null;
@@ -40,12 +40,12 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
         {
             if (change.After is SystemMetadataEntry { Key: KeptKeys.MetadataKey } prefixes)
             {
-                _core.Keep(KeptKeys.Of(prefixes, settings));
+                _core.Keep(KeptKeys.Load(prefixes, settings));
             }
 
-            if (ChangeEvents.Of(change, _core.Kept) is { } changed)
+            if (ChangeEvents.FromChange(change, _core.Kept) is { } changed)
             {
-                Add(changed, author ??= CommandAuthor.Of(command));
+                Add(changed, author ??= CommandAuthor.Read(command));
             }
         }
 
@@ -76,7 +76,7 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
             _core.Load(saved, index);
         }
 
-        _core.Keep(KeptKeys.Of(state.SystemMetadata(null, KeptKeys.MetadataKey).Value, settings));
+        _core.Keep(KeptKeys.Load(state.SystemMetadata(null, KeptKeys.MetadataKey).Value, settings));
     }
 
     /// <summary>An entry without a timestamp inherits the time of the previous entry.</summary>

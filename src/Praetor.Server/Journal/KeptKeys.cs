@@ -26,7 +26,7 @@ internal sealed class KeptKeys(JournalPrefixes prefixes)
 
     public JournalPrefixes Prefixes { get; } = new() { Keep = prefixes.Keep ?? [], Except = prefixes.Except ?? [] };
 
-    public static KeptKeys Of(SystemMetadataEntry? stored, JournalSettings settings)
+    public static KeptKeys Load(SystemMetadataEntry? stored, JournalSettings settings)
     {
         try
         {

@@ -151,7 +151,7 @@ internal sealed partial class MachineHandlers(
         // Revoked nodes count too. Otherwise a stolen server could join again with its used-up join token.
         var admitted =
             view.AclTokens().Count(it => it.Description == description) + Revocations.Count(description, view);
-        if (admitted >= MachineTokens.CountOf(join, request.IsServer))
+        if (admitted >= MachineTokens.ReadCount(join, request.IsServer))
         {
             return RpcError.Invalid(
                 $"this join token has admitted {admitted} machines and is used up. Create a new join token with `praetor machine invite`"
@@ -159,7 +159,7 @@ internal sealed partial class MachineHandlers(
         }
 
         var identity = new AclNodeIdentity { NodeName = request.Node, Datacenter = settings.Datacenter };
-        var wanted = MachineTokens.OfMachine(identity, description) with { SecretID = secret };
+        var wanted = MachineTokens.CreateAgentToken(identity, description) with { SecretID = secret };
         if (Revocations.IsRevoked(wanted, view))
         {
             return RpcError.Invalid("the node that this request has admitted was revoked. Run `praetor join` again");
@@ -223,7 +223,7 @@ internal sealed partial class MachineHandlers(
             return RpcError.Invalid(
                 members.Find(static it => it.Status == MemberStatus.Alive) is { } running
                     ? $"the name {node} is in use by a running node at {running.Address}. Choose another name with -node. If that node has just stopped, try again in ten seconds"
-                    : $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {ShellWord.OfArguments(node)}`"
+                    : $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {ShellWord.QuoteArguments(node)}`"
             );
         }
 

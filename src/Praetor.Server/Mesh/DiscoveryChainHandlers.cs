@@ -57,7 +57,7 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
             index = Math.Max(index, addresses.ModifyIndex);
             chain = chain with
             {
-                AutoVirtualIPs = [view.VirtualIPOf(request.Name, peer: "")],
+                AutoVirtualIPs = [view.FindVirtualIP(request.Name, peer: "")],
                 ManualVirtualIPs = addresses.ManualIPs ?? [],
             };
         }

@@ -56,7 +56,7 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
         select proxy;
 
     public List<EdgeTraffic> TrafficFor(Authorizer permissions) =>
-        TrafficSums.Of(_traffic.Proxies, permissions, time.GetUtcNow());
+        TrafficSums.SumByEdge(_traffic.Proxies, permissions, time.GetUtcNow());
 
     // A report is kept for 2.5 intervals, which tolerates one lost report.
     internal static AgentReports<ProxyStatus> NewReports(TimeProvider time) =>

@@ -61,13 +61,13 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             static it => it.DestinationName
         );
         var toDownstream = IntentionSet.DecidingAmong(view.IntentionsTo(watch, service), static it => it.SourceName);
-        var upstreams = SideOf(
+        var upstreams = BuildSide(
             pairs.Where(it => NameCase.Same(it.From, service)).Select(static it => it.To),
             mesh[service].Any(NeedsNoUpstreams) ? Read(view.ReachableNames(watch)) : [],
             toUpstream,
             permissions
         );
-        var downstreams = SideOf(
+        var downstreams = BuildSide(
             pairs.Where(it => targeting.Contains(it.To)).Select(static it => it.From),
             Read(view.NamesOfKind(watch, ServiceKinds.Typical)).Where(name => mesh[name].Any(NeedsNoUpstreams)),
             toDownstream,
@@ -93,7 +93,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
                 Downstreams = downstreams.Instances.Count > 0 ? downstreams.Instances : null,
                 DownstreamDecisions = downstreams.Decisions,
                 DownstreamSources = downstreams.Sources,
-                MetricsProtocol = ProtocolOf(kind),
+                MetricsProtocol = ResolveProtocol(kind),
                 TransparentProxy = proxies.Count > 0 && proxies.TrueForAll(NeedsNoUpstreams),
             },
         };
@@ -130,13 +130,13 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             where link.GatewayKind == ConfigEntryKinds.IngressGateway
             select (link.Gateway.Name, link.Service.Name),
             .. from bound in _entries
-                .OfKind(ConfigEntryKinds.BoundApiGateway)
+                .ListKind(ConfigEntryKinds.BoundApiGateway)
                 .Select(static it => it.As<BoundApiGateway>())
             from name in bound.Services?.Keys ?? []
             select (bound.Name, name),
         ];
 
-    private Side SideOf(
+    private Side BuildSide(
         IEnumerable<string> declared,
         IEnumerable<string> candidates,
         Func<string, Intention?> decidingOf,
@@ -156,8 +156,8 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
                 continue;
             }
 
-            var decision = side.Decisions[name] = SummaryOf(decidingOf(name));
-            side.Sources[name] = SourceOf(isDeclared, decision);
+            var decision = side.Decisions[name] = Summarize(decidingOf(name));
+            side.Sources[name] = ClassifySource(isDeclared, decision);
             var proxies = Read(view.CheckConnectServiceNodes(watch, name, peer: ""))
                 .Where(static it => it.Service?.Kind == ServiceKinds.ConnectProxy);
             List<CheckServiceNode> instances = [.. Read(view.CheckServiceNodes(watch, name, peer: "")), .. proxies];
@@ -168,7 +168,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         return side;
     }
 
-    private string SourceOf(bool isDeclared, IntentionSummary decision)
+    private string ClassifySource(bool isDeclared, IntentionSummary decision)
     {
         if (isDeclared)
         {
@@ -188,7 +188,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         return TopologySources.WildcardIntention;
     }
 
-    private IntentionSummary SummaryOf(Intention? deciding) =>
+    private IntentionSummary Summarize(Intention? deciding) =>
         new()
         {
             Allowed = IntentionSet.AllowsConnection(deciding, allowsByDefault),
@@ -204,7 +204,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         view.CheckServiceNodes(null, name, peer: "").Value.Count == 0
         && RoutingEntries.Kinds.Any(kind => _entries.Find(kind, name) is not null);
 
-    private string ProtocolOf(string kind)
+    private string ResolveProtocol(string kind)
     {
         var listeners =
             kind == ServiceKinds.IngressGateway

@@ -48,7 +48,7 @@ internal static class TrafficSums
     }
 
     /// <summary>Sums the counts that <see cref="Filter"/> has returned.</summary>
-    public static List<EdgeTraffic> Of(IEnumerable<ProxyStatus> proxies, Authorizer permissions, DateTimeOffset now) =>
+    public static List<EdgeTraffic> SumByEdge(IEnumerable<ProxyStatus> proxies, Authorizer permissions, DateTimeOffset now) =>
         [
             .. from proxy in proxies
             from count in proxy.Traffic ?? []
@@ -94,15 +94,15 @@ internal static class TrafficSums
             Rate = ends.Max(GetRate),
             FailedRate = ends.Max(static end => GetRate(end.Where(static it => it.Outcome == CallOutcomes.Failed))),
             DeniedRate = GetRate(inbound[true]),
-            IsUnconfirmed = GetRate(ends[true]) == 0 && MeanMillisecondsOf(outbound) is null,
+            IsUnconfirmed = GetRate(ends[true]) == 0 && ComputeMeanMilliseconds(outbound) is null,
             LastCall = FindLastCall(counts, now),
             LastError = error?.LastError ?? "",
             LastCallFailed =
                 error is not null
                 && !counts.Any(it => it.Outcome == CallOutcomes.Passed && it.LastSeconds >= error.LastSeconds),
-            MeanMilliseconds = MeanMillisecondsOf(outbound) ?? MeanMillisecondsOf(ends[true]) ?? 0,
-            Allowed = HitsOf([.. inbound[false]], now),
-            Denied = HitsOf([.. inbound[true]], now),
+            MeanMilliseconds = ComputeMeanMilliseconds(outbound) ?? ComputeMeanMilliseconds(ends[true]) ?? 0,
+            Allowed = SumHits([.. inbound[false]], now),
+            Denied = SumHits([.. inbound[true]], now),
             Subsets =
             [
                 .. outbound
@@ -125,7 +125,7 @@ internal static class TrafficSums
         Math.Round(counts.Where(static it => it.Outcome != CallOutcomes.Cancelled).Sum(static it => it.Rate), 2);
 
     /// <summary>Weights each proxy's mean by its rate. Null if no count has a duration, as with TCP.</summary>
-    private static double? MeanMillisecondsOf(IEnumerable<CallCount> counts)
+    private static double? ComputeMeanMilliseconds(IEnumerable<CallCount> counts)
     {
         var timed = counts.Where(static it => it is { Rate: > 0, Milliseconds: > 0 }).ToList();
         return timed.Count == 0
@@ -133,7 +133,7 @@ internal static class TrafficSums
             : Math.Round(timed.Sum(static it => it.Rate * it.Milliseconds) / timed.Sum(static it => it.Rate), 2);
     }
 
-    private static IntentionHits? HitsOf(List<CallCount> counts, DateTimeOffset now) =>
+    private static IntentionHits? SumHits(List<CallCount> counts, DateTimeOffset now) =>
         counts.Count == 0
             ? null
             : new IntentionHits { Count = counts.Sum(static it => it.Total), Last = FindLastCall(counts, now) };

@@ -45,7 +45,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
     public PeerResponse? Next(StateView view)
     {
         // Check the plan now, because its watch fires later. Instances must not be read for an export that was removed.
-        if (_due.Count > 0 && _plan?.HoldsIn(view) == false && ResponseOf(_list, view) is { } list)
+        if (_due.Count > 0 && _plan?.HoldsIn(view) == false && BuildResponse(_list, view) is { } list)
         {
             return list;
         }
@@ -53,7 +53,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         while (_due.TryDequeue(out var subject))
         {
             subject.IsDue = false;
-            if (ResponseOf(subject, view) is { } response)
+            if (BuildResponse(subject, view) is { } response)
             {
                 return response;
             }
@@ -79,11 +79,11 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         }
     }
 
-    private PeerResponse? ResponseOf(Subject subject, StateView view)
+    private PeerResponse? BuildResponse(Subject subject, StateView view)
     {
         subject.Watch?.Dispose();
         var watch = subject.Watch = new WatchSet();
-        var resource = ResourceOf(subject, view, watch);
+        var resource = ReadResource(subject, view, watch);
         watch.Changed.GetAwaiter().OnCompleted(() => post(() => MakeDue(subject.Watch == watch ? subject : null)));
         if (resource is null || AreSame(subject.Sent, resource))
         {
@@ -99,7 +99,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         };
     }
 
-    private PeerResource? ResourceOf(Subject subject, StateView view, WatchSet watch)
+    private PeerResource? ReadResource(Subject subject, StateView view, WatchSet watch)
     {
         if (subject == _list)
         {
@@ -108,15 +108,15 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
 
         if (subject == _roots)
         {
-            return RootsOf(view, watch);
+            return ReadRoots(view, watch);
         }
 
         if (subject == _addresses)
         {
-            return AddressesOf(view, watch);
+            return ReadAddresses(view, watch);
         }
 
-        return InstancesOf(subject, view, watch);
+        return ReadInstances(subject, view, watch);
     }
 
     private NamesResource Replan(StateView view, WatchSet watch)
@@ -154,9 +154,9 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
     /// Returns the instances to send. A resource that is no longer exported is dropped from the feed. It is sent once
     /// with no instances, unless the list of exported services has already removed it.
     /// </summary>
-    private InstancesResource? InstancesOf(Subject subject, StateView view, WatchSet watch)
+    private InstancesResource? ReadInstances(Subject subject, StateView view, WatchSet watch)
     {
-        if (_plan?.InstancesOf(subject.Id, view, watch) is { } instances)
+        if (_plan?.ReadInstances(subject.Id, view, watch) is { } instances)
         {
             return new(instances);
         }
@@ -166,7 +166,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         return isStored ? new([]) : null;
     }
 
-    private static RootsResource? RootsOf(StateView view, WatchSet watch) =>
+    private static RootsResource? ReadRoots(StateView view, WatchSet watch) =>
         view.CARoots(watch) is { Roots: { Count: > 0 } roots, TrustDomain: { Length: > 0 } domain }
             ? new(
                 new PeeringTrustBundle
@@ -178,11 +178,11 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
             : null;
 
     /// <summary>Never returns an empty list, because the dialer could then not reconnect.</summary>
-    private static AddressesResource? AddressesOf(StateView view, WatchSet watch)
+    private static AddressesResource? ReadAddresses(StateView view, WatchSet watch)
     {
         var addresses = PeerAddresses.AreThroughGateways(view, watch)
-            ? PeerAddresses.OfGateways(view, watch)
-            : [.. PeerAddresses.OfServers(view, watch).Select(static it => it.Address)];
+            ? PeerAddresses.ListGateways(view, watch)
+            : [.. PeerAddresses.ListServers(view, watch).Select(static it => it.Address)];
         return addresses.Count > 0 ? new(addresses) : null;
     }
 

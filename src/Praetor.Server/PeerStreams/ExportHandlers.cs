@@ -42,7 +42,7 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
                     request,
                     caller,
                     _ => request.PeerName.Length == 0 ? RpcError.Invalid("must provide PeerName") : null,
-                    (view, watch, permissions) => OfPeer(view, watch, permissions, request.PeerName),
+                    (view, watch, permissions) => ListForPeer(view, watch, permissions, request.PeerName),
                     ended
                 )
         );
@@ -69,7 +69,7 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
         };
     }
 
-    private IndexedServiceList OfPeer(StateView view, WatchSet? watch, Authorizer permissions, string peer)
+    private IndexedServiceList ListForPeer(StateView view, WatchSet? watch, Authorizer permissions, string peer)
     {
         var (exports, (index, peering)) = (
             new Exports(view, watch, settings.Datacenter),

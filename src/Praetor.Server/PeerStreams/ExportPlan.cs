@@ -30,7 +30,7 @@ internal sealed class ExportPlan
     {
         var exports = new Exports(view, watch, datacenter);
         var (names, meshNames) = exports.To(peer);
-        (Names, Listed, _entriesVersion) = (names, names.ToHashSet(NameCase.Comparer), EntriesVersionOf(view));
+        (Names, Listed, _entriesVersion) = (names, names.ToHashSet(NameCase.Comparer), ReadEntriesVersion(view));
         if (meshNames.Count == 0 || view.ClusterId(watch).Value is not { } cluster)
         {
             return;
@@ -43,15 +43,15 @@ internal sealed class ExportPlan
             var protocol = Protocols.Resolve(view.EntrySet(watch).Value, name);
             // Without HTTP, the gateway does not terminate TLS, so the client sees the certificate of the chain's
             // target.
-            var targets = Protocols.IsHttp(protocol) ? [] : exports.TargetsOf(name).Select(static it => it.Service);
+            var targets = Protocols.IsHttp(protocol) ? [] : exports.GetTargets(name).Select(static it => it.Service);
             var identity = new PeeringServiceMeta
             {
                 Sni = [$"{name}.{SpiffeId.Default}.{SpiffeId.Default}.{peer}.external.{domain}"],
                 SpiffeID =
                 [
-                    IdOf(name),
+                    FormatSpiffeId(name),
                     new MeshGatewaySpiffeId(domain, datacenter).ToString(),
-                    .. targets.Where(it => it != name).Distinct(StringComparer.Ordinal).Select(IdOf),
+                    .. targets.Where(it => it != name).Distinct(StringComparer.Ordinal).Select(FormatSpiffeId),
                 ],
                 Protocol = protocol,
             };
@@ -59,7 +59,7 @@ internal sealed class ExportPlan
             ProxyIds.Add(name + ExportedInstances.ProxySuffix);
         }
 
-        string IdOf(string service) => new ServiceSpiffeId(domain, datacenter, service).ToString();
+        string FormatSpiffeId(string service) => new ServiceSpiffeId(domain, datacenter, service).ToString();
     }
 
     /// <summary>The list of exported services, sorted.</summary>
@@ -74,23 +74,23 @@ internal sealed class ExportPlan
     /// <summary>
     /// Returns false if a config entry has changed since the plan was made. The change may have removed an export.
     /// </summary>
-    public bool HoldsIn(StateView view) => EntriesVersionOf(view) == _entriesVersion;
+    public bool HoldsIn(StateView view) => ReadEntriesVersion(view) == _entriesVersion;
 
     /// <summary>The content of a resource; null if it is not exported.</summary>
-    public IReadOnlyList<CheckServiceNode>? InstancesOf(string id, StateView view, WatchSet? watch)
+    public IReadOnlyList<CheckServiceNode>? ReadInstances(string id, StateView view, WatchSet? watch)
     {
         if (_proxies.TryGetValue(id, out var proxy))
         {
-            return ExportedInstances.ProxiesOf(proxy.Service, proxy.Identity, _gateways);
+            return ExportedInstances.BuildProxies(proxy.Service, proxy.Identity, _gateways);
         }
 
         if (Listed.Contains(id))
         {
-            return ExportedInstances.Of(view.CheckServiceNodes(watch, id, peer: "").Value);
+            return ExportedInstances.Build(view.CheckServiceNodes(watch, id, peer: "").Value);
         }
 
         return null;
     }
 
-    private static (long, ulong) EntriesVersionOf(StateView view) => (view.Version.Epoch, view.EntrySet(null).Index);
+    private static (long, ulong) ReadEntriesVersion(StateView view) => (view.Version.Epoch, view.EntrySet(null).Index);
 }

@@ -19,7 +19,7 @@ internal static class ExportedInstances
     private const string OverallCheck = "overall-check";
 
     /// <summary>The instances of a service as they are exported.</summary>
-    public static List<CheckServiceNode> Of(IReadOnlyList<CheckServiceNode> instances) =>
+    public static List<CheckServiceNode> Build(IReadOnlyList<CheckServiceNode> instances) =>
         [
             .. from instance in instances
             let service = instance.Service
@@ -38,7 +38,7 @@ internal static class ExportedInstances
     /// Returns a synthetic proxy for each mesh gateway. A peer's traffic always passes a gateway, so the service's real
     /// proxies stay hidden.
     /// </summary>
-    public static List<CheckServiceNode> ProxiesOf(
+    public static List<CheckServiceNode> BuildProxies(
         string service,
         PeeringServiceMeta identity,
         IReadOnlyList<CheckServiceNode> gateways
@@ -99,7 +99,7 @@ internal static class ExportedInstances
                         Node = origin.Node?.Name ?? "",
                         CheckID = $"{service.ID}:{OverallCheck}",
                         Name = OverallCheck,
-                        Status = StatusOf([.. JoinedChecks.Decisive(checks)]),
+                        Status = AggregateStatus([.. JoinedChecks.Decisive(checks)]),
                         ServiceID = service.ID,
                         ServiceName = service.Service,
                     },
@@ -107,7 +107,7 @@ internal static class ExportedInstances
                 : null,
         };
 
-    private static string StatusOf(IReadOnlyList<HealthCheck> checks)
+    private static string AggregateStatus(IReadOnlyList<HealthCheck> checks)
     {
         if (checks.Any(IsMaintenance))
         {

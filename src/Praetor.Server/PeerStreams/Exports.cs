@@ -37,15 +37,15 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
     private HashSet<string> InMesh => field ??= new(view.MeshServiceNames(), NameCase.Comparer);
 
     private HashSet<string> Routed =>
-        field ??= new(RoutingEntries.Kinds.SelectMany(_entries.OfKind).Select(static it => it.Name), NameCase.Comparer);
+        field ??= new(RoutingEntries.Kinds.SelectMany(_entries.ListKind).Select(static it => it.Name), NameCase.Comparer);
 
-    private IReadOnlyList<ConfigEntry> Gateways => field ??= [.. _entries.OfKind(ConfigEntryKinds.TerminatingGateway)];
+    private IReadOnlyList<ConfigEntry> Gateways => field ??= [.. _entries.ListKind(ConfigEntryKinds.TerminatingGateway)];
 
     /// <summary>Returns the services that are exported to a peer.</summary>
     public PeerExports To(string peer)
     {
         var listed = Items
-            .Where(item => PeersOf(item).Contains(peer, NameCase.Comparer))
+            .Where(item => ListPeers(item).Contains(peer, NameCase.Comparer))
             .Select(static item => item.Name)
             .ToList();
         if (listed.Count == 0)
@@ -64,20 +64,20 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
     /// Returns the peers whose root certificates a service's proxies trust. They come from the last export that names
     /// the service, or else from the wildcard export.
     /// </summary>
-    public IReadOnlyList<string> PeersOf(string service) =>
+    public IReadOnlyList<string> ListPeers(string service) =>
         !NameCase.Same(service, NeverExported)
         && (
             Items.LastOrDefault(it => NameCase.Same(it.Name, service))
             ?? Items.LastOrDefault(static it => it.Name == Wildcard)
         )
             is { } item
-            ? [.. PeersOf(item).Distinct(NameCase.Comparer).Order(StringComparer.Ordinal)]
+            ? [.. ListPeers(item).Distinct(NameCase.Comparer).Order(StringComparer.Ordinal)]
             : [];
 
     /// <summary>
     /// The targets of a service's chain, in the order of their IDs; none for a chain that does not compile.
     /// </summary>
-    public IReadOnlyList<ChainTarget> TargetsOf(string service) =>
+    public IReadOnlyList<ChainTarget> GetTargets(string service) =>
         _targets.TryGetValue(service, out var known) ? known : _targets[service] = CompileTargets(service);
 
     private List<ChainTarget> CompileTargets(string service)
@@ -89,7 +89,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
             : [];
     }
 
-    private static IEnumerable<string> PeersOf(ExportedService item) =>
+    private static IEnumerable<string> ListPeers(ExportedService item) =>
         (item.Consumers ?? []).Select(static it => it.Peer).Where(static peer => peer.Length > 0);
 
     private static List<string> Sorted(IEnumerable<string> names) =>
@@ -102,7 +102,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
     private bool IsForMesh(string name) =>
         Routed.Contains(name)
-            ? !TargetsOf(name).Any(static target => NameCase.Same(target.Service, NeverExported))
+            ? !GetTargets(name).Any(static target => NameCase.Same(target.Service, NeverExported))
             : InMesh.Contains(name) || Gateways.Any(gateway => view.IsLinked(gateway, name));
 }
 

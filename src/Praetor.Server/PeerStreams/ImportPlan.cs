@@ -20,14 +20,14 @@ internal sealed class ImportPlan
         var stale = new SortedDictionary<string, CheckServiceNode>(StringComparer.Ordinal);
         foreach (var instance in view.CheckServiceNodes(null, name, peer).Value)
         {
-            stale[KeyOf(instance.Node, instance.Service)] = instance;
+            stale[BuildKey(instance.Node, instance.Service)] = instance;
         }
 
         // Add before removing, so that a service never appears empty while all of its instances are replaced.
         var nodes = new HashSet<string>(NameCase.Comparer);
         foreach (var instance in wanted)
         {
-            stale.Remove(KeyOf(instance.Node, instance.Service), out var stored);
+            stale.Remove(BuildKey(instance.Node, instance.Service), out var stored);
             Ensure(instance, stored, isFirstOnNode: nodes.Add(instance.Node.Name));
         }
 
@@ -44,7 +44,7 @@ internal sealed class ImportPlan
     /// </summary>
     public int Visits { get; private set; }
 
-    private static string KeyOf(Node? node, NodeService? service) =>
+    private static string BuildKey(Node? node, NodeService? service) =>
         NameCase.Lower($"{node?.Name.Length}:{node?.Name}{service?.ID}");
 
     private void Ensure(ImportedInstance wanted, CheckServiceNode? stored, bool isFirstOnNode)

@@ -61,8 +61,8 @@ internal sealed class ImportQuota(
         if (
             wanted
                 is [{ Service: { Kind: ServiceKinds.ConnectProxy, Proxy.DestinationServiceName: var destination } }, ..]
-            && view.VirtualIPOf(destination, peer).Length == 0
-            && view.VirtualIPCountOf(peer) >= addressesMax
+            && view.FindVirtualIP(destination, peer).Length == 0
+            && view.CountVirtualIPs(peer) >= addressesMax
         )
         {
             return SizeLimits.Reject($"the peer has used {addressesMax} virtual addresses");
@@ -107,9 +107,9 @@ internal sealed class ImportQuota(
         GetWeight(node)
         + WireRecords.GetLength(service with { CreateIndex = 0, ModifyIndex = 0 })
         + checks.Sum(static it => WireRecords.GetLength(it with { Status = "", CreateIndex = 0, ModifyIndex = 0 }))
-        + ElementBytes * (ElementsOf(service) + checks.Sum(static it => it.ServiceTags?.Count ?? 0));
+        + ElementBytes * (CountElements(service) + checks.Sum(static it => it.ServiceTags?.Count ?? 0));
 
-    private static long ElementsOf(NodeService service) =>
+    private static long CountElements(NodeService service) =>
         (service.Tags?.Count ?? 0)
         + (service.TaggedAddresses?.Count ?? 0)
         + (service.Connect.PeerMeta?.Sni?.Count ?? 0)

@@ -57,7 +57,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 
         return await stream.ReadAsync(cancellationToken) switch
         {
-            PeerStreamEnd end => StreamOutcome.OfPeer(end.Status).Status,
+            PeerStreamEnd end => StreamOutcome.FromPeer(end.Status).Status,
             PeerOpen { PeerId: "" } => Invalid("initial subscription request must specify a PeerID"),
             PeerOpen open when parts.Store.View().PeeringById(null, open.PeerId).Value is { } peering =>
                 await OpenAsync(peering, open, stream, term),
@@ -126,7 +126,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
             return new(CallCode.Unavailable, $"failed to persist peering secret: {failed}");
         }
 
-        var slot = SlotOf(peering.Id);
+        var slot = GetOrAddSlot(peering.Id);
         var session = new StreamSession(peering, stream, slot.Pace, parts, term);
         if (!await TryEnterAsync(slot, session, isNewSecret))
         {
@@ -206,7 +206,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         return (await parts.WriteAsync(MessageType.PeeringWrite, request))?.Text;
     }
 
-    private Slot SlotOf(string peering)
+    private Slot GetOrAddSlot(string peering)
     {
         lock (_gate)
         {

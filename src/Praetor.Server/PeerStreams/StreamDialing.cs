@@ -152,7 +152,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
                 return parts.Time.GetElapsedTime(began) >= Lasting;
             }
 
-            failure = failure is null || RankOf(outcome) > RankOf(failure) ? outcome : failure;
+            failure = failure is null || Rank(outcome) > Rank(failure) ? outcome : failure;
         }
 
         if (failure is not null)
@@ -167,7 +167,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     /// Ranks the failures of a round for display. A rejection by the peer's leader is the most informative, and a
     /// rejection by a follower the least.
     /// </summary>
-    private static int RankOf(StreamOutcome failure) =>
+    private static int Rank(StreamOutcome failure) =>
         failure.Status.Code switch
         {
             CallCode.FailedPrecondition => 0,
@@ -182,7 +182,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
         CancellationToken term
     )
     {
-        using var stream = dialer.Open(PeerTarget.Of(peering, to.Address));
+        using var stream = dialer.Open(PeerTarget.FromPeering(peering, to.Address));
         var open = new PeerOpen
         {
             PeerId = peering.PeerId,

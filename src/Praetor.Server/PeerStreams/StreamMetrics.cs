@@ -38,7 +38,7 @@ internal static class StreamMetrics
         from peering in view.Peerings(null).Value
         where peering.IsActive
         select new Measurement<double>(
-            value(statuses.Of(peering.Id)),
+            value(statuses.Get(peering.Id)),
             KeyValuePair.Create<string, object?>("peer_name", peering.Name),
             KeyValuePair.Create<string, object?>("peer_id", peering.Id)
         );

@@ -40,7 +40,7 @@ internal sealed record StreamOutcome(CallStatus Status)
     public static StreamOutcome Create(CallCode code, string text) => new(new CallStatus(code, text));
 
     /// <summary>The peer or the network has closed the stream.</summary>
-    public static StreamOutcome OfPeer(CallStatus status) =>
+    public static StreamOutcome FromPeer(CallStatus status) =>
         status.Code == CallCode.Ok ? Create(CallCode.Unknown, "stream ended unexpectedly") : new(status);
 
     /// <summary>Truncates an untrusted text, and replaces its control characters and surrogates.</summary>

@@ -42,7 +42,7 @@ internal sealed partial class StreamSession
             {
                 // Check the state first. A peer that learns of a deletion may close the stream before this session has
                 // noticed the change to the peering.
-                End(OutcomeInState(null) ?? StreamOutcome.OfPeer(end.Status));
+                End(OutcomeInState(null) ?? StreamOutcome.FromPeer(end.Status));
                 return;
             }
 

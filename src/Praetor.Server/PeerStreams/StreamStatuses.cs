@@ -12,7 +12,7 @@ internal sealed class StreamStatuses
     private readonly Lock _gate = new();
     private readonly Dictionary<string, PeerStreamStatus> _byPeering = new(StringComparer.Ordinal);
 
-    public PeerStreamStatus Of(string peering)
+    public PeerStreamStatus Get(string peering)
     {
         lock (_gate)
         {
@@ -20,13 +20,13 @@ internal sealed class StreamStatuses
         }
     }
 
-    public bool IsConnected(string peering) => Of(peering).IsConnected;
+    public bool IsConnected(string peering) => Get(peering).IsConnected;
 
     /// <summary>Fills in a peering's displayed state and stream status.</summary>
     /// <param name="peering">The caller's own copy, which is changed and returned.</param>
     public Peering Show(Peering peering)
     {
-        var status = Of(peering.Id);
+        var status = Get(peering.Id);
         if (peering is { DeletedAt: null, State: not PeeringState.Terminated })
         {
             peering.State =

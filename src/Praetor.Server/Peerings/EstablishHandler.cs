@@ -36,18 +36,18 @@ internal sealed class EstablishHandler(
     {
         // 1. Validate the peering token.
         var present = store.View().PeeringByName(null, request.PeerName).Value;
-        if (!TokenOf(request, caller, present).TryGet(out var token, out var fault))
+        if (!ValidateToken(request, caller, present).TryGet(out var token, out var fault))
         {
             return fault;
         }
 
         // 2. Do not change a working peering until the exchange is done. Its data is more reliable than a peering
         // token, which may be old or used.
-        var peering = RecordOf(request, token, present?.Id ?? seams.Ids.NewUuid()) with
+        var peering = BuildRecord(request, token, present?.Id ?? seams.Ids.NewUuid()) with
         {
             Meta = AllowedNetworks.Keep(present, request.Meta),
         };
-        var gateways = PeerAddresses.OfLocalGateways(store.View(), null);
+        var gateways = PeerAddresses.ListLocalGateways(store.View(), null);
         var working = present is { IsActive: true } && streams.IsConnected(present.Id) ? present : null;
         if (working is not null && working.PeerId == token.PeerID)
         {
@@ -100,7 +100,7 @@ internal sealed class EstablishHandler(
             : written;
     }
 
-    private RpcResult<PeeringToken> TokenOf(EstablishPeeringRequest request, Caller caller, Peering? present)
+    private RpcResult<PeeringToken> ValidateToken(EstablishPeeringRequest request, Caller caller, Peering? present)
     {
         var rejection =
             PeeringRules.ValidateWrite(settings, caller, proposals)
@@ -145,7 +145,7 @@ internal sealed class EstablishHandler(
         }
     }
 
-    private static PeeringDetails RecordOf(EstablishPeeringRequest request, PeeringToken token, string id) =>
+    private static PeeringDetails BuildRecord(EstablishPeeringRequest request, PeeringToken token, string id) =>
         new()
         {
             ID = id,

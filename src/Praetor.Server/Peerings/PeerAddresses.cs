@@ -20,34 +20,34 @@ internal static class PeerAddresses
         view.ConfigEntry(watch, ConfigEntryKinds.Mesh, ConfigEntryKinds.Mesh).Value?.As<MeshConfig>().Peering
             is { PeerThroughMeshGateways: true };
 
-    /// <summary>What a dialer tries, in this order: <see cref="OfLocalGateways"/>, then <see cref="OfPeer"/>.</summary>
+    /// <summary>What a dialer tries, in this order: <see cref="ListLocalGateways"/>, then <see cref="ListForPeer"/>.</summary>
     public static IReadOnlyList<string> ToDial(StateView view, WatchSet? watch, Peering peering) =>
-        [.. OfLocalGateways(view, watch), .. OfPeer(peering)];
+        [.. ListLocalGateways(view, watch), .. ListForPeer(peering)];
 
     /// <summary>
     /// The mesh gateways as the servers of this cluster reach them; none unless <see cref="AreThroughGateways"/>.
     /// </summary>
-    public static IReadOnlyList<string> OfLocalGateways(StateView view, WatchSet? watch) =>
+    public static IReadOnlyList<string> ListLocalGateways(StateView view, WatchSet? watch) =>
         AreThroughGateways(view, watch) ? Gateways(view, watch, isWan: false) : [];
 
     /// <summary>
     /// Returns the peer's manually configured addresses, or else the addresses that its servers advertise.
     /// </summary>
-    public static IReadOnlyList<string> OfPeer(Peering peering) =>
+    public static IReadOnlyList<string> ListForPeer(Peering peering) =>
         peering.ManualServerAddresses.Count > 0 ? peering.ManualServerAddresses : peering.PeerServerAddresses;
 
     /// <summary>The mesh gateways of this cluster as peers reach them.</summary>
-    public static IReadOnlyList<string> OfGateways(StateView view, WatchSet? watch) =>
+    public static IReadOnlyList<string> ListGateways(StateView view, WatchSet? watch) =>
         Gateways(view, watch, isWan: true);
 
     /// <summary>
     /// Returns each server's node name and the gRPC address that peers use. Omits servers without a gRPC port.
     /// </summary>
-    public static IReadOnlyList<(string Node, string Address)> OfServers(StateView view, WatchSet? watch) =>
+    public static IReadOnlyList<(string Node, string Address)> ListServers(StateView view, WatchSet? watch) =>
         [
             .. from it in view.CheckServiceNodes(watch, "consul", peer: "").Value
             let meta = it.Service?.Meta
-            let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port") ?? meta?.GetValueOrDefault("grpc_port"))
+            let port = ParsePort(meta?.GetValueOrDefault("grpc_tls_port") ?? meta?.GetValueOrDefault("grpc_port"))
             where port > 0
             let host = InstanceAddress.Get(it with { Service = null }, isRemote: true).Host
             select (it.Node?.Name ?? "", HostPort.Join(host, port)),
@@ -61,11 +61,11 @@ internal static class PeerAddresses
     {
         var (addresses, whenEmpty) = AreThroughGateways(view, null)
             ? (
-                OfGateways(view, null),
+                ListGateways(view, null),
                 "servers are configured to PeerThroughMeshGateways, but no mesh gateway instances are registered"
             )
             : (
-                [.. OfServers(view, null).Select(static it => it.Address)],
+                [.. ListServers(view, null).Select(static it => it.Address)],
                 "a grpc bind port must be specified in the configuration for all servers"
             );
         return addresses.Count > 0 ? RpcResult.Success(addresses) : new RpcError(RpcErrorCode.Internal, whenEmpty);
@@ -78,6 +78,6 @@ internal static class PeerAddresses
             select HostPort.Join(address.Host, address.Port),
         ];
 
-    private static int PortOf(string? text) =>
+    private static int ParsePort(string? text) =>
         ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) ? port : 0;
 }

@@ -117,7 +117,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
 
                 return Validate(request);
             },
-            (view, watch, _) => BundlesOf(view, watch, request),
+            (view, watch, _) => ReadBundles(view, watch, request),
             cancellationToken
         );
 
@@ -125,7 +125,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
     /// Returns the trust bundles for a proxy. A sidecar trusts a peer if its service is exported to that peer, directly
     /// or through another service's discovery chain. A mesh gateway trusts all peers.
     /// </summary>
-    private IndexedTrustBundles BundlesOf(StateView view, WatchSet? watch, TrustBundleQuery request)
+    private IndexedTrustBundles ReadBundles(StateView view, WatchSet? watch, TrustBundleQuery request)
     {
         var (peeringsIndex, peerings) = view.Peerings(watch);
         var (bundlesIndex, bundles) = view.TrustBundles(watch);
@@ -138,7 +138,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
             var (entriesIndex, entries) = view.EntrySet(watch);
             var exports = new Exports(view, watch, settings.Datacenter);
             peers.IntersectWith(
-                RoutingEntries.ServicesLeadingTo(entries, request.ServiceName).SelectMany(exports.PeersOf)
+                RoutingEntries.ServicesLeadingTo(entries, request.ServiceName).SelectMany(exports.ListPeers)
             );
             index = Math.Max(index, entriesIndex);
         }

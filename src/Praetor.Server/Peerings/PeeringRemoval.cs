@@ -98,7 +98,7 @@ internal sealed partial class PeeringRemoval(
         // An empty peer name would select this cluster's own nodes.
         if (name.Length > 0 && view.Nodes(null, name).Value is { Count: > 0 } nodes)
         {
-            var removal = new TxnRequest { Ops = [.. FirstOf(nodes, view).Select(RemovalOf)] };
+            var removal = new TxnRequest { Ops = [.. TakeFirstNodes(nodes, view).Select(BuildRemoval)] };
             return (await proposals.ProposeTxnAsync(removal, CommandAuthor.None, term)).Error;
         }
 
@@ -115,7 +115,7 @@ internal sealed partial class PeeringRemoval(
     }
 
     /// <summary>Returns the nodes that the next log entry removes, always at least one.</summary>
-    private static IEnumerable<Node> FirstOf(IReadOnlyList<Node> nodes, StateView view)
+    private static IEnumerable<Node> TakeFirstNodes(IReadOnlyList<Node> nodes, StateView view)
     {
         var instances = 0;
         foreach (var node in nodes.Take(NodesPerEntry).TakeWhile(_ => instances < InstancesPerEntry))
@@ -125,7 +125,7 @@ internal sealed partial class PeeringRemoval(
         }
     }
 
-    private static TxnOp RemovalOf(Node node) =>
+    private static TxnOp BuildRemoval(Node node) =>
         new()
         {
             Node = new()

@@ -40,7 +40,7 @@ internal static class PeeringRules
 
     /// <summary>The name in the certificates that the servers of this datacenter show to peers.</summary>
     public static string ServerName(StateView view, ServerSettings settings) =>
-        PeeringToken.ServerNameOf(settings.Datacenter, view.CARoots(null).TrustDomain);
+        PeeringToken.FormatServerName(settings.Datacenter, view.CARoots(null).TrustDomain);
 
     /// <summary>Validates a peering's name and metadata. Returns the error, or null.</summary>
     public static RpcError? Validate(string name, IReadOnlyDictionary<string, string>? meta)

@@ -79,7 +79,7 @@ internal sealed partial class PeeringTokenHandlers(
         }
 
         return PeerAddresses.ForToken(view).TryGet(out var addresses, out var unreachable)
-            ? new PeeringTokenReply { PeeringToken = TokenOf(request, view, offer, addresses).Encode() }
+            ? new PeeringTokenReply { PeeringToken = BuildToken(request, view, offer, addresses).Encode() }
             : unreachable;
     }
 
@@ -115,7 +115,7 @@ internal sealed partial class PeeringTokenHandlers(
         return null;
     }
 
-    private PeeringToken TokenOf(
+    private PeeringToken BuildToken(
         PeeringTokenRequest request,
         StateView view,
         SecretsWriteRequest offer,

@@ -47,7 +47,7 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
         }
 
         return await TryAsync(dialer, gateways)
-            ?? await TryAsync(dialer, PeerAddresses.OfPeer(peering))
+            ?? await TryAsync(dialer, PeerAddresses.ListForPeer(peering))
             ?? new RpcError(RpcErrorCode.NoResponse, MultiError.Format([.. _failures.Values]));
     }
 
@@ -82,7 +82,7 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
 
     private async ValueTask<RpcResult<string>> CallAsync(IPeerDialer peers, string address, CancellationToken ended)
     {
-        var target = PeerTarget.Of(peering, address);
+        var target = PeerTarget.FromPeering(peering, address);
         var (given, status) = await peers.ExchangeSecretAsync(target, peering.PeerId, secret, ended);
         var reason = status.Text[..Math.Min(status.Text.Length, ReasonLengthMax)];
 

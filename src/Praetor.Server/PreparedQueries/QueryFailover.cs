@@ -48,7 +48,7 @@ internal sealed partial class QueryFailover(
     {
         var last = own;
         var count = 0;
-        foreach (var target in TargetsOf(query.Service.Failover))
+        foreach (var target in ListTargets(query.Service.Failover))
         {
             count++;
             if (target.Peer.Length > 0)
@@ -115,7 +115,7 @@ internal sealed partial class QueryFailover(
     /// <summary>
     /// Returns the failover targets in order, without duplicates, the local datacenter and unknown datacenters.
     /// </summary>
-    private IEnumerable<QueryFailoverTarget> TargetsOf(QueryFailoverOptions options)
+    private IEnumerable<QueryFailoverTarget> ListTargets(QueryFailoverOptions options)
     {
         if (options is { Targets: not { Count: > 0 }, NearestN: 0, Datacenters: not { Count: > 0 } })
         {

@@ -129,7 +129,7 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
 
         // Skip building the filter for an empty list. A failover runs the query for each peer, and most peers have no
         // instances.
-        CheckServiceNode[] wanted = readable.Count == 0 ? [] : [.. readable.Where(ConditionOf(service))];
+        CheckServiceNode[] wanted = readable.Count == 0 ? [] : [.. readable.Where(BuildCondition(service))];
         lock (_randomLock)
         {
             random.Shuffle(wanted);
@@ -157,9 +157,9 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         PreparedQueryExecuteRequest request
     )
     {
-        var source = SourceOf(view, query, request);
-        var sorted = (found.Nodes ?? []).NearestFirst(source, settings, view, NodeOf).ToList();
-        var own = sorted.FindIndex(instance => source.Node.Length > 0 && NodeOf(instance) == source.Node);
+        var source = ResolveSource(view, query, request);
+        var sorted = (found.Nodes ?? []).NearestFirst(source, settings, view, GetNodeName).ToList();
+        var own = sorted.FindIndex(instance => source.Node.Length > 0 && GetNodeName(instance) == source.Node);
         if (own is > 0 and < OwnPlaceMax && !settings.IsOtherDatacenter(source.Datacenter))
         {
             var instance = sorted[own];
@@ -173,7 +173,7 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         };
     }
 
-    private QuerySource SourceOf(StateView view, PreparedQuery query, PreparedQueryExecuteRequest request)
+    private QuerySource ResolveSource(StateView view, PreparedQuery query, PreparedQueryExecuteRequest request)
     {
         var source =
             request.Source.Node.Length > 0
@@ -191,9 +191,9 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         };
     }
 
-    private static string NodeOf(CheckServiceNode instance) => instance.Node?.Name ?? "";
+    private static string GetNodeName(CheckServiceNode instance) => instance.Node?.Name ?? "";
 
-    private static Func<CheckServiceNode, bool> ConditionOf(ServiceQuery query)
+    private static Func<CheckServiceNode, bool> BuildCondition(ServiceQuery query)
     {
         var ignored = query.IgnoreCheckIDs?.ToHashSet(StringComparer.Ordinal);
         var tags = query.Tags is { Count: > 0 } all

@@ -79,7 +79,7 @@ internal sealed partial class BlockingQuery(
         where TReply : QueryMeta
     {
         var began = time.GetTimestamp();
-        using var deadline = new CancellationTokenSource(WaitOf(options), time);
+        using var deadline = new CancellationTokenSource(ChooseWait(options), time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(
             deadline.Token,
             stopping,
@@ -219,7 +219,7 @@ internal sealed partial class BlockingQuery(
         );
     }
 
-    private TimeSpan WaitOf(QueryOptions options)
+    private TimeSpan ChooseWait(QueryOptions options)
     {
         lock (_randomLock)
         {

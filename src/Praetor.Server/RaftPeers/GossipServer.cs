@@ -29,7 +29,7 @@ internal sealed record GossipServer(ServerMember Server, MemberStatus Status, st
             let server = ServerMember.From(member.Name, member.Address, member.Tags)
             where server is not null && server.Id.Length > 0 && server.Address.Datacenter == datacenter
             orderby server.Name, member.Name
-            select new GossipServer(server, member.Status, MemberVersion.TextOf(member.Tags)),
+            select new GossipServer(server, member.Status, MemberVersion.ReadText(member.Tags)),
         ];
 
     public override string ToString() => $"{Name} ({Id} at {Address})";

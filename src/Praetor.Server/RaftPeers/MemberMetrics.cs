@@ -18,13 +18,13 @@ internal sealed class MemberMetrics
         (_lan, _datacenter) = (lan, KeyValuePair.Create<string, object?>("datacenter", datacenter));
         meter.CreateObservableGauge(
             "members.clients",
-            () => CountOf(MemberRoles.Client),
+            () => CountMembers(MemberRoles.Client),
             unit: null,
             "Client agents that are alive"
         );
         meter.CreateObservableGauge(
             "members.servers",
-            () => CountOf(MemberRoles.Server),
+            () => CountMembers(MemberRoles.Server),
             unit: null,
             "Servers that are alive"
         );
@@ -49,7 +49,7 @@ internal sealed class MemberMetrics
         );
     }
 
-    private Measurement<long> CountOf(string role) =>
+    private Measurement<long> CountMembers(string role) =>
         new(
             _lan.View.Members.Count(member =>
                 member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == role

@@ -62,14 +62,14 @@ internal sealed class OperatorHandlers(
                     Leader = server.Id == view.Leader?.Id,
                     ProtocolVersion = RaftProtocol,
                     Voter = server.Suffrage == Suffrage.Voter,
-                    LastIndex = responses.TryGetValue(server.Id, out var now) ? now.LastIndex : LastIndexOf(server.Id),
+                    LastIndex = responses.TryGetValue(server.Id, out var now) ? now.LastIndex : FindLastIndex(server.Id),
                 }),
             ],
         };
     }
 
     /// <summary>The last known log index of a server that does not respond.</summary>
-    private ulong LastIndexOf(ServerId server) =>
+    private ulong FindLastIndex(ServerId server) =>
         autopilot.Health?.Servers.FirstOrDefault(it => it.Server.Id == server)?.Progress.LastIndex ?? 0;
 
     private ValueTask<RpcResult<EmptyReply>> RemoveByIdAsync(

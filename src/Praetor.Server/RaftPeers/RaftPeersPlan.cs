@@ -24,7 +24,7 @@ internal sealed record RaftPeersPlan(IReadOnlyList<RaftPeerChange> Changes, IRea
     /// <param name="members">The servers of the datacenter, from <see cref="GossipServer.From"/>.</param>
     /// <param name="due">The members to compare. The other members are used only to detect conflicts.</param>
     /// <param name="local">This server, the leader, which is never removed.</param>
-    public static RaftPeersPlan Of(
+    public static RaftPeersPlan Compute(
         ServerConfiguration current,
         IReadOnlyList<GossipServer> members,
         IReadOnlyList<GossipServer> due,

@@ -88,7 +88,7 @@ internal sealed partial class RaftPeersReconciler(
 
         LogOtherClusters(due);
 
-        var plan = RaftPeersPlan.Of(raft.View.Configuration, members, due, local);
+        var plan = RaftPeersPlan.Compute(raft.View.Configuration, members, due, local);
         foreach (var conflict in plan.Conflicts)
         {
             LogConflict(logger, conflict);
@@ -138,7 +138,7 @@ internal sealed partial class RaftPeersReconciler(
         var isComplete = true;
         foreach (var change in changes)
         {
-            if (NewcomerOf(change, members) is { } newcomer)
+            if (FindNewcomer(change, members) is { } newcomer)
             {
                 isComplete &= await TryAdmitAsync(newcomer, change, cancellationToken);
             }
@@ -152,7 +152,7 @@ internal sealed partial class RaftPeersReconciler(
     }
 
     /// <summary>Returns the server that a change adds. Returns null if the change concerns an existing peer.</summary>
-    private GossipServer? NewcomerOf(RaftPeerChange change, IReadOnlyList<GossipServer> members) =>
+    private GossipServer? FindNewcomer(RaftPeerChange change, IReadOnlyList<GossipServer> members) =>
         change.IsRemoval || raft.View.Configuration.Find(change.Server.Id) is not null
             ? null
             : members.First(it => it.IsAlive && it.Id == change.Server.Id);

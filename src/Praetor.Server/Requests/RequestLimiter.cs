@@ -81,10 +81,10 @@ internal sealed partial class RequestLimiter(
     {
         public RequestLimits Limits => limits;
 
-        public TokenBucket Reads { get; } = new(limits.ReadRate, BurstOf(limits.ReadRate), time);
+        public TokenBucket Reads { get; } = new(limits.ReadRate, ComputeBurst(limits.ReadRate), time);
 
-        public TokenBucket Writes { get; } = new(limits.WriteRate, BurstOf(limits.WriteRate), time);
+        public TokenBucket Writes { get; } = new(limits.WriteRate, ComputeBurst(limits.WriteRate), time);
 
-        private static int BurstOf(double rate) => (int)Math.Min(int.MaxValue, Math.Ceiling(rate * BurstSeconds));
+        private static int ComputeBurst(double rate) => (int)Math.Min(int.MaxValue, Math.Ceiling(rate * BurstSeconds));
     }
 }

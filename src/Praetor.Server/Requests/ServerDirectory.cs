@@ -50,7 +50,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
         if (own.Members != members)
         {
             // After a server restarts under another name, two members share its ID until the failed member is reaped.
-            own = new OwnServers(members, [.. Of(lan).OrderByDescending(static known => known.IsAlive)]);
+            own = new OwnServers(members, [.. ListServers(lan).OrderByDescending(static known => known.IsAlive)]);
             _own = own;
         }
 
@@ -194,13 +194,13 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     /// runs for a while, and the leader replicates to it until the leader has removed it from the Raft configuration.
     /// </summary>
     private IEnumerable<KnownServer> LogReaders() =>
-        ListPeersAndCandidates().Concat(Of(lan, hasLeft: true).Where(known => IsPeer(known.Server)));
+        ListPeersAndCandidates().Concat(ListServers(lan, hasLeft: true).Where(known => IsPeer(known.Server)));
 
     private bool IsPeer(ServerMember server) => RaftPeers().Find(new ServerId(server.Id)) is not null;
 
-    private IEnumerable<KnownServer> Others() => wan is null ? [] : Of(wan, isWan: true);
+    private IEnumerable<KnownServer> Others() => wan is null ? [] : ListServers(wan, isWan: true);
 
-    private static IEnumerable<KnownServer> Of(GossipPool pool, bool hasLeft = false, bool isWan = false) =>
+    private static IEnumerable<KnownServer> ListServers(GossipPool pool, bool hasLeft = false, bool isWan = false) =>
         from member in pool.View.Members
         where (member.Status == MemberStatus.Left) == hasLeft
         let server = ServerMember.From(member.Name, member.Address, member.Tags, isWan)

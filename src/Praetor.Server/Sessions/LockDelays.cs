@@ -61,7 +61,7 @@ internal sealed class LockDelays(TimeProvider time)
 
         var now = time.GetTimestamp();
         var length = delay < DelayMax ? delay : DelayMax;
-        var hash = HashOf(key);
+        var hash = ComputeHash(key);
         lock (_gate)
         {
             RemovePastLocked(now);
@@ -81,7 +81,7 @@ internal sealed class LockDelays(TimeProvider time)
     /// </remarks>
     public void Locked(ByteString key, DateTimeOffset? lockedAt)
     {
-        var hash = HashOf(key);
+        var hash = ComputeHash(key);
         lock (_gate)
         {
             if (_delays.TryGetValue(hash, out var delay) && lockedAt - delay.InvalidatedAt >= delay.Length)
@@ -94,7 +94,7 @@ internal sealed class LockDelays(TimeProvider time)
     /// <summary>Whether the key may not be locked now.</summary>
     public bool IsDelayed(ByteString key)
     {
-        var hash = HashOf(key);
+        var hash = ComputeHash(key);
         lock (_gate)
         {
             return _delays.TryGetValue(hash, out var delay) && time.GetTimestamp() < delay.Until;
@@ -128,6 +128,6 @@ internal sealed class LockDelays(TimeProvider time)
     /// Only a hash is stored, because a delay outlasts its key and keys can be long. The hash is cryptographic, so that
     /// no client can delay another key through a collision.
     /// </summary>
-    private static UInt128 HashOf(ByteString key) =>
+    private static UInt128 ComputeHash(ByteString key) =>
         BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(key.Span));
 }

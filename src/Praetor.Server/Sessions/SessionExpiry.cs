@@ -85,7 +85,7 @@ internal sealed partial class SessionExpiry(
     {
         foreach (var session in sessions)
         {
-            if (SessionHandlers.TtlOf(session) is { } ttl)
+            if (SessionHandlers.ParseTtl(session) is { } ttl)
             {
                 yield return (session.ID, ttl);
             }

@@ -122,7 +122,7 @@ internal sealed class SessionHandlers(
             caller,
             (view, watch) =>
             {
-                var (index, session) = view.SessionGet(watch, IdOf(request));
+                var (index, session) = view.SessionGet(watch, GetId(request));
                 return new Indexed<IReadOnlyList<Session>>(index, session is null ? [] : [session]);
             },
             cancellationToken
@@ -258,10 +258,10 @@ internal sealed class SessionHandlers(
     }
 
     /// <summary>A session's time to live; null if it lives until it is destroyed.</summary>
-    internal static TimeSpan? TtlOf(Session session) =>
+    internal static TimeSpan? ParseTtl(Session session) =>
         GoDuration.TryParse(session.Ttl, out var ttl, out _) && ttl > GoDuration.Zero ? ttl.ToTimeSpan() : null;
 
-    private static string IdOf(SessionSpecificRequest request) =>
+    private static string GetId(SessionSpecificRequest request) =>
         // Older clients send the ID in the Session field.
         request.SessionID.Length > 0
             ? request.SessionID

@@ -19,15 +19,15 @@ internal static class FeedWeight
     private const long KvWriteBytes = 32;
 
     /// <param name="writes">The log entry's writes that at least one feed follows.</param>
-    public static long Of(IReadOnlyList<RecordWrite<CheckServiceNode>> writes)
+    public static long Estimate(IReadOnlyList<RecordWrite<CheckServiceNode>> writes)
     {
-        var before = SetOf(writes.SelectMany(static write => PartsOf(write.Before)));
-        var after = SetOf(writes.SelectMany(static write => PartsOf(write.After)));
-        var old = before.Where(part => !after.Contains(part)).SelectMany(RecordsOf).ToList();
-        var present = SetOf(after.Where(part => !before.Contains(part)).SelectMany(RecordsOf));
+        var before = ToReferenceSet(writes.SelectMany(static write => ListParts(write.Before)));
+        var after = ToReferenceSet(writes.SelectMany(static write => ListParts(write.After)));
+        var old = before.Where(part => !after.Contains(part)).SelectMany(ListRecords).ToList();
+        var present = ToReferenceSet(after.Where(part => !before.Contains(part)).SelectMany(ListRecords));
 
         // A new list of checks shares most records with the old list. Only the references to shared records count.
-        var replaced = old.Where(present.Add).Sum(record => BytesOf(record, present));
+        var replaced = old.Where(present.Add).Sum(record => EstimateBytes(record, present));
         return ((long)ChangeBytes * writes.Count) + (sizeof(long) * (long)old.Count) + replaced;
     }
 
@@ -35,7 +35,7 @@ internal static class FeedWeight
     /// An instance that leaves a feed counts with all its records, even if the state still has them, because they might
     /// be replaced without any feed noticing.
     /// </summary>
-    public static long OfGone(IEnumerable<List<InstanceChange>> ofFeeds)
+    public static long EstimateGone(IEnumerable<List<InstanceChange>> ofFeeds)
     {
         List<RecordWrite<CheckServiceNode>>? gone = null;
         foreach (var changes in ofFeeds)
@@ -49,25 +49,25 @@ internal static class FeedWeight
             }
         }
 
-        return gone is null ? 0 : Of(gone);
+        return gone is null ? 0 : Estimate(gone);
     }
 
     /// <summary>A new KV entry does not count, because the state has it until a later write replaces it.</summary>
     public static long Measure(IReadOnlyList<RecordWrite<DirEntry>> writes) =>
         ChangeBytes + writes.Sum(static write => KvWriteBytes + (write.Before?.HeapBytes() ?? 0));
 
-    private static HashSet<object> SetOf(IEnumerable<object> items) => new(items, ReferenceEqualityComparer.Instance);
+    private static HashSet<object> ToReferenceSet(IEnumerable<object> items) => new(items, ReferenceEqualityComparer.Instance);
 
-    private static IEnumerable<object> PartsOf(CheckServiceNode? instance) =>
+    private static IEnumerable<object> ListParts(CheckServiceNode? instance) =>
         (
             instance?.Checks is JoinedChecks joined
                 ? [instance.Node, instance.Service, joined.OfNode, joined.Own]
                 : new object?[] { instance?.Node, instance?.Service, instance?.Checks }
         ).OfType<object>();
 
-    private static IEnumerable<object> RecordsOf(object part) => part as IEnumerable<object> ?? [part];
+    private static IEnumerable<object> ListRecords(object part) => part as IEnumerable<object> ?? [part];
 
-    private static long BytesOf(object record, HashSet<object> counted) =>
+    private static long EstimateBytes(object record, HashSet<object> counted) =>
         record switch
         {
             Node node => node.HeapBytes(),

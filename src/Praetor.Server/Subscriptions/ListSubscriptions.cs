@@ -133,7 +133,7 @@ internal sealed class ListSubscriptions(
         CancellationToken cancellationToken
     )
     {
-        var kind = SubscriptionRules.KindOf(request.Topic) ?? "";
+        var kind = SubscriptionRules.ToKind(request.Topic) ?? "";
         var query = new ConfigEntryQuery
         {
             Kind = kind,
@@ -225,7 +225,7 @@ internal sealed class ListSubscriptions(
         )
         {
             // Count the names too, because a stalled subscriber keeps them in memory after their records are replaced.
-            if (!claim.TryResize(records.Sum(record => VersionBytes + HeapSize.OfText(nameOf(record)))))
+            if (!claim.TryResize(records.Sum(record => VersionBytes + HeapSize.EstimateText(nameOf(record)))))
             {
                 return null;
             }

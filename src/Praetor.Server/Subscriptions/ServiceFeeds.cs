@@ -77,7 +77,7 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
     }
 
     /// <summary>The subject's instances: from a snapshot that is at most 10 s old, or from the current state.</summary>
-    public FeedSnapshot SnapshotOf(ServiceFeed feed)
+    public FeedSnapshot TakeSnapshot(ServiceFeed feed)
     {
         FeedEntry position;
         lock (_gate)
@@ -140,7 +140,7 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
             // A deleted instance counts among those that are gone.
             followed.RemoveAll(static write => write.After is null);
             AddWeightLocked(
-                FeedWeight.Of(followed) + FeedWeight.OfGone(concerned.Values) + ((long)FeedWeight.ChangeBytes * linked)
+                FeedWeight.Estimate(followed) + FeedWeight.EstimateGone(concerned.Values) + ((long)FeedWeight.ChangeBytes * linked)
             );
             foreach (var (feed, its) in concerned)
             {
@@ -205,8 +205,8 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
     )
     {
         var (before, after) = write;
-        var old = before is null ? null : FeedOf(before, nameOf(before), isConnect);
-        var present = after is null ? null : FeedOf(after, nameOf(after), isConnect);
+        var old = before is null ? null : FindFeed(before, nameOf(before), isConnect);
+        var present = after is null ? null : FindFeed(after, nameOf(after), isConnect);
         if (old is not null && old != present)
         {
             // Not null: a feed was found for it.
@@ -264,7 +264,7 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
         changes.Add(change);
     }
 
-    private ServiceFeed? FeedOf(CheckServiceNode instance, string? name, bool isConnect) =>
+    private ServiceFeed? FindFeed(CheckServiceNode instance, string? name, bool isConnect) =>
         name is null
             ? null
             : _feeds.GetValueOrDefault(new FeedSubject(isConnect, name, instance.Service?.PeerName ?? ""));

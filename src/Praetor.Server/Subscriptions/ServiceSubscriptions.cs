@@ -170,7 +170,7 @@ internal sealed partial class ServiceSubscriptions(
             return (newest.Index, newest.Version, true);
         }
 
-        var snapshot = feeds.SnapshotOf(cursor.Feed);
+        var snapshot = feeds.TakeSnapshot(cursor.Feed);
         cursor.MoveTo(snapshot);
         return (snapshot.Index, snapshot.Version, false);
     }

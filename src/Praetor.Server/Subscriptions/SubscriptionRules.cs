@@ -17,7 +17,7 @@ internal static class SubscriptionRules
                 return new CallStatus(CallCode.Unknown, $"topic {topic} does not support wildcard subscriptions");
             }
 
-            if (topic is SubscriptionTopic.ServiceList or SubscriptionTopic.IPRateLimit || KindOf(topic) is not null)
+            if (topic is SubscriptionTopic.ServiceList or SubscriptionTopic.IPRateLimit || ToKind(topic) is not null)
             {
                 return null;
             }
@@ -34,12 +34,12 @@ internal static class SubscriptionRules
         {
             SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect => null,
             SubscriptionTopic.ServiceList => Invalid($"topic {topic} can only be consumed using WildcardSubject"),
-            _ => KindOf(topic) is null ? Invalid($"cannot construct subject for topic {topic}") : null,
+            _ => ToKind(topic) is null ? Invalid($"cannot construct subject for topic {topic}") : null,
         };
     }
 
     /// <summary>Returns a topic's config entry kind, or null if the topic is not about config entries.</summary>
-    public static string? KindOf(SubscriptionTopic topic) =>
+    public static string? ToKind(SubscriptionTopic topic) =>
         topic switch
         {
             SubscriptionTopic.MeshConfig => ConfigEntryKinds.Mesh,

@@ -62,21 +62,21 @@ internal sealed class TxnHandlers(
         }
 
         using var hold = await locks.LockAsync(
-            operations.SelectMany(RecordsOf),
+            operations.SelectMany(ListRecordKeys),
             caller,
             () => Authorize(operations, caller.Permissions)
         );
         return hold.Denial ?? await ProposeAsync(request, operations, caller);
     }
 
-    private static RecordKey[] RecordsOf(TxnOp operation) =>
+    private static RecordKey[] ListRecordKeys(TxnOp operation) =>
         operation switch
         {
             _ when !TxnOp.IsWrite(operation) => [],
             { KV: not null } => [],
-            { Node.Node: { } node } => RecordKey.OfNode(node.Name, node.ID),
-            { Service: { } it } => [RecordKey.OfService(it.Node, it.Service.ID)],
-            { Check.Check: { } check } => RecordKey.OfCheck(check),
+            { Node.Node: { } node } => RecordKey.ForNode(node.Name, node.ID),
+            { Service: { } it } => [RecordKey.ForService(it.Node, it.Service.ID)],
+            { Check.Check: { } check } => RecordKey.ForCheck(check),
             _ => [],
         };
 

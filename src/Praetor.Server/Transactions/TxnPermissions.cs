@@ -30,7 +30,7 @@ internal sealed class TxnPermissions(Authorizer permissions, StateView view, Acl
             { Service: { } it } => it.Verb == TxnVerb.Get ? null : _catalog.WriteService(it.Node, it.Service),
             { Check: { } it } => it.Verb == TxnVerb.Get
                 ? null
-                : _catalog.WriteCheck(it.Check, ServiceOf(it.Check, earlier)),
+                : _catalog.WriteCheck(it.Check, FindService(it.Check, earlier)),
             { Session.Session: { } session } => permissions.RequireWriteOnNode(
                 view,
                 AclResource.Session,
@@ -57,7 +57,7 @@ internal sealed class TxnPermissions(Authorizer permissions, StateView view, Acl
             _ => permissions.Require(AclResource.Key, AclAccess.Write, operation.Entry.Key.Span),
         };
 
-    private static NodeService? ServiceOf(HealthCheck check, IReadOnlyList<TxnOp> earlier) =>
+    private static NodeService? FindService(HealthCheck check, IReadOnlyList<TxnOp> earlier) =>
         earlier
             .Select(static it => it is { KV: null, Node: null } ? it.Service : null)
             .LastOrDefault(it =>

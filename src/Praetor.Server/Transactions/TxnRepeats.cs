@@ -96,9 +96,9 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
                 continue;
             }
 
-            _bytesLeft += isFirstMeasured ? 0 : BytesOf(first);
+            _bytesLeft += isFirstMeasured ? 0 : EstimateBytes(first);
             isFirstMeasured = true;
-            _bytesLeft -= BytesOf(read);
+            _bytesLeft -= EstimateBytes(read);
             if (_bytesLeft < 0)
             {
                 return read.Index;
@@ -108,7 +108,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
         return null;
     }
 
-    private long BytesOf(Read read)
+    private long EstimateBytes(Read read)
     {
         var stored =
             read.IsTree ? keys.Tree(read.Key)
@@ -125,11 +125,11 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
 
     private int? ExcessOfRecords()
     {
-        var uses = operations.Select(UseOf).OfType<RecordUse>().ToList();
+        var uses = operations.Select(ClassifyUse).OfType<RecordUse>().ToList();
 
         // Assume that a read can return any written record, because a node that is written by ID can be read by name.
         var writtenMax = new Lazy<int>(() =>
-            LongestOf(
+            MeasureLongest(
                 uses.Where(static it => it.Verb is TxnVerb.Set or TxnVerb.Cas)
                     .Select(static it => it.Sent)
                     .Concat(ServicesOfWrittenChecks(uses))
@@ -145,7 +145,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
             }
 
             var stored = reads[0].Stored is { } record ? TxnPermissions.Readable([record], permissions) : null;
-            _bytesLeft -= (reads.Count - 2L) * Math.Max(LongestOf(stored ?? []), writtenMax.Value);
+            _bytesLeft -= (reads.Count - 2L) * Math.Max(MeasureLongest(stored ?? []), writtenMax.Value);
             if (_bytesLeft < 0)
             {
                 return reads[^1].Index;
@@ -163,12 +163,12 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
             .Where(service => service is not null && permissions.CanRead(service))
             .Select(static service => new TxnResult { Service = service });
 
-    private static int LongestOf(IEnumerable<TxnResult> records) =>
+    private static int MeasureLongest(IEnumerable<TxnResult> records) =>
         records.Select(static it => WireRecords.Encode(it).Length).DefaultIfEmpty().Max();
 
     // Returns the catalog record that an operation uses. An operation may set several members, so they are checked in
     // the same order as in the state store.
-    private RecordUse? UseOf(TxnOp operation, int index) =>
+    private RecordUse? ClassifyUse(TxnOp operation, int index) =>
         operation switch
         {
             { KV: not null } => null,

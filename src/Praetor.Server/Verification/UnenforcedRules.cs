@@ -25,9 +25,9 @@ internal static class UnenforcedRules
         {
             return
             [
-                .. OfDefault(acl),
-                .. OfIntentions(view.Intentions(null), entries, acl.AllowsByDefault),
-                .. OfGateways(entries),
+                .. CheckDefault(acl),
+                .. CheckIntentions(view.Intentions(null), entries, acl.AllowsByDefault),
+                .. CheckGateways(entries),
             ];
         }
         catch (WireFormatException)
@@ -37,7 +37,7 @@ internal static class UnenforcedRules
         }
     }
 
-    private static IEnumerable<DowngradeObstacle> OfDefault(AclSettings acl)
+    private static IEnumerable<DowngradeObstacle> CheckDefault(AclSettings acl)
     {
         var inConsul = acl with { DefaultIntentionPolicy = "" };
         if (
@@ -53,7 +53,7 @@ internal static class UnenforcedRules
         }
     }
 
-    private static IEnumerable<DowngradeObstacle> OfIntentions(
+    private static IEnumerable<DowngradeObstacle> CheckIntentions(
         IReadOnlyList<Intention> intentions,
         EntrySet entries,
         bool allowsByDefault
@@ -94,8 +94,8 @@ internal static class UnenforcedRules
         }
     }
 
-    private static IEnumerable<DowngradeObstacle> OfGateways(EntrySet entries) =>
-        from entry in entries.OfKind(ConfigEntryKinds.ApiGateway)
+    private static IEnumerable<DowngradeObstacle> CheckGateways(EntrySet entries) =>
+        from entry in entries.ListKind(ConfigEntryKinds.ApiGateway)
         where (entry.As<ApiGateway>().Listeners ?? []).Any(static it => it.Tls.RestrictsHandshake())
         select Rule(entry.Kind, entry.Name, "TLS versions or cipher suites, which Consul ignores");
 

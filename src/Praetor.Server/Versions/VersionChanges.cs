@@ -128,7 +128,7 @@ internal sealed partial class VersionChanges(
                     limits.Stored.IsHeld && snapshot.Stored <= ClusterVersions.Latest
                         ? snapshot.Used
                         : Math.Max(snapshot.Stored, snapshot.Used);
-                List<VersionLimit> exceeded = [.. limits.OfCluster().Where(it => it.Version < needed)];
+                List<VersionLimit> exceeded = [.. limits.ListClusterLimits().Where(it => it.Version < needed)];
                 if (exceeded.Count > 0)
                 {
                     return RpcError.Invalid(

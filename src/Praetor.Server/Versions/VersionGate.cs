@@ -54,7 +54,7 @@ internal sealed partial class VersionGate(
         _entrance.Release();
         try
         {
-            return RejectionOf(command, features) ?? await propose();
+            return FindRejection(command, features) ?? await propose();
         }
         finally
         {
@@ -116,10 +116,10 @@ internal sealed partial class VersionGate(
             LogStored(logger, before.Version, version, isHeld);
         }
 
-        return Proposals.ErrorOf(outcome);
+        return Proposals.ToError(outcome);
     }
 
-    private RpcError? RejectionOf(object command, UsedFeatures features)
+    private RpcError? FindRejection(object command, UsedFeatures features)
     {
         if (!raft.ServesNewest)
         {
@@ -129,11 +129,11 @@ internal sealed partial class VersionGate(
         if (features.Version > limits.Stored.Version)
         {
             // If no limit explains the low version, the write that raises it has failed. NoLeader causes a retry.
-            return features.RejectionBy(limits.OfRaising()) ?? RpcError.NoLeader;
+            return features.RejectionBy(limits.ListLimitsForRaising()) ?? RpcError.NoLeader;
         }
 
         return features.RejectionBy(
-            limits.OfCluster().Concat(IsReplicated(command) ? limits.OfOtherDatacenters() : [])
+            limits.ListClusterLimits().Concat(IsReplicated(command) ? limits.ListOtherDatacenterLimits() : [])
         );
     }
 

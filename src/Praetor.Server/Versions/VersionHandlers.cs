@@ -49,7 +49,7 @@ internal sealed class VersionHandlers(
         }
 
         var stored = limits.Stored;
-        var lower = limits.OfRaising().Where(static it => it.Version < ClusterVersions.Latest);
+        var lower = limits.ListLimitsForRaising().Where(static it => it.Version < ClusterVersions.Latest);
         var conflicts = limits.AliveServers().Select(it => changes.ValidatePeer(it, MaySeeAllRecords(caller)));
         return new ClusterVersionStatus
         {

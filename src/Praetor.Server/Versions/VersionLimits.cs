@@ -12,13 +12,13 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
     public VersionRecord Stored => store.View().ClusterVersion;
 
     /// <summary>The version to which the leader may raise the cluster now.</summary>
-    public int Attainable => Lowest(OfRaising());
+    public int Attainable => Lowest(ListLimitsForRaising());
 
     /// <summary>The highest version whose features a write may use now.</summary>
-    public int Usable => Math.Max(Attainable, Math.Min(Stored.Version, Lowest(OfCluster())));
+    public int Usable => Math.Max(Attainable, Math.Min(Stored.Version, Lowest(ListClusterLimits())));
 
     /// <summary>Whether a Consul server of any datacenter may receive a config entry that is written now.</summary>
-    public bool MayReachConsul => Lowest(OfRaising().Concat(OfOtherDatacenters())) == ClusterVersions.Consul;
+    public bool MayReachConsul => Lowest(ListLimitsForRaising().Concat(ListOtherDatacenterLimits())) == ClusterVersions.Consul;
 
     public static int Lowest(IEnumerable<VersionLimit> limits) =>
         limits.Select(static it => it.Version).Append(ClusterVersions.Latest).Min();
@@ -26,7 +26,7 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
     /// <summary>
     /// Returns the limits of an operator's hold and of all Raft peers, including those that are down.
     /// </summary>
-    public IEnumerable<VersionLimit> OfCluster()
+    public IEnumerable<VersionLimit> ListClusterLimits()
     {
         var stored = Stored;
         if (stored.IsHeld)
@@ -55,8 +55,8 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
     /// Returns the limits for raising the version. They include servers that are not Raft peers yet, so that the
     /// version stays low while such a server joins.
     /// </summary>
-    public IEnumerable<VersionLimit> OfRaising() =>
-        OfCluster()
+    public IEnumerable<VersionLimit> ListLimitsForRaising() =>
+        ListClusterLimits()
             .Concat(
                 directory
                     .ListPeersAndCandidates()
@@ -64,7 +64,7 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
                     .Select(static it => VersionLimit.From(it.Server))
             );
 
-    public IEnumerable<VersionLimit> OfOtherDatacenters() =>
+    public IEnumerable<VersionLimit> ListOtherDatacenterLimits() =>
         directory
             .Datacenters()
             .Skip(1)

@@ -82,12 +82,12 @@ public sealed class RecentReads(int countMax, TimeProvider time)
     }
 
     /// <summary>The reads that cover a name, in any order and without their nodes.</summary>
-    public ReaderList Of(ReaderRequest request)
+    public ReaderList FindReaders(ReaderRequest request)
     {
         var now = time.GetUtcNow();
         var readers = _reads
             .Where(it => Covers(it.Key, request) && IsWithin(it.Value, Lifetime, now))
-            .Select(static it => EntryOf(it.Key, it.Value))
+            .Select(static it => ToEntry(it.Key, it.Value))
             .ToList();
         lock (_gate)
         {
@@ -95,7 +95,7 @@ public sealed class RecentReads(int countMax, TimeProvider time)
                 _subscriptions
                     .Where(it => Covers(it, request))
                     .Distinct()
-                    .Select(it => EntryOf(it, new(now, IsBlocking: true)))
+                    .Select(it => ToEntry(it, new(now, IsBlocking: true)))
             );
         }
 
@@ -110,7 +110,7 @@ public sealed class RecentReads(int countMax, TimeProvider time)
         request.IsKey == (read.Subject != ReadSubject.Service)
         && (read.Subject == ReadSubject.Prefix ? request.Name.StartsWith(read.Name.Span) : request.Name == read.Name);
 
-    private static ReaderEntry EntryOf(ClientRead read, LastRead last) =>
+    private static ReaderEntry ToEntry(ClientRead read, LastRead last) =>
         new()
         {
             Via = read.Via,

@@ -79,7 +79,7 @@ public sealed partial class StateView
         GetAll(Schema.AclAuthMethods.Prefix(_view, []), IndexTable.AclAuthMethods, watch);
 
     /// <summary>The binding rules of one auth method, by ID.</summary>
-    public IReadOnlyList<AclBindingRule> AclBindingRulesOf(string authMethod, WatchSet? watch = null)
+    public IReadOnlyList<AclBindingRule> ListAclBindingRules(string authMethod, WatchSet? watch = null)
     {
         var key = Keys.Create(authMethod);
         watch?.AddPrefix(this, Schema.AclBindingRulesByAuthMethod.Tree, key);

@@ -32,7 +32,7 @@ public sealed partial class StateTransaction
                 break;
             }
 
-            outcome = EnsureCheckOf(request, check);
+            outcome = EnsureRequestedCheck(request, check);
         }
 
         return outcome;
@@ -67,7 +67,7 @@ public sealed partial class StateTransaction
             && View.ClusterVersion.Version == ClusterVersions.Consul
         );
 
-    private WriteOutcome EnsureCheckOf(RegisterRequest request, HealthCheck check)
+    private WriteOutcome EnsureRequestedCheck(RegisterRequest request, HealthCheck check)
     {
         var node = check.Node.Length == 0 ? request.Node : check.Node;
         if (!NameCase.Same(node, request.Node))

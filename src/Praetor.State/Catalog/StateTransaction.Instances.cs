@@ -60,7 +60,7 @@ public sealed partial class StateTransaction
 
     private void MoveIndexes(NodeService service)
     {
-        IndexTable.Set(_store, IndexTable.OfService(service.Service, service.PeerName), Index);
+        IndexTable.Set(_store, IndexTable.ForService(service.Service, service.PeerName), Index);
         MoveKind(service.Kind, service.PeerName);
     }
 

@@ -45,7 +45,7 @@ public sealed partial class StateTransaction
 
         Schema.Nodes.Put(_store, node with { CreateIndex = previous?.CreateIndex ?? Index, ModifyIndex = Index });
         IndexTable.SetScoped(_store, IndexTable.Nodes, node.PeerName, Index);
-        IndexTable.Set(_store, IndexTable.OfNode(node.Name, node.PeerName), Index);
+        IndexTable.Set(_store, IndexTable.ForNode(node.Name, node.PeerName), Index);
         MoveServicesOfNode(node.Name, node.PeerName);
         return WriteOutcome.Done;
     }
@@ -91,7 +91,7 @@ public sealed partial class StateTransaction
         Instances.ForgetNodeChecks(_store, name, peer);
         Schema.Nodes.Remove(_store, Keys.Create(peer, name));
         IndexTable.SetScoped(_store, IndexTable.Nodes, peer, Index);
-        IndexTable.Remove(_store, IndexTable.OfNode(name, peer));
+        IndexTable.Remove(_store, IndexTable.ForNode(name, peer));
         IndexTable.Set(_store, IndexTable.NodeExtinction(peer), Index);
     }
 

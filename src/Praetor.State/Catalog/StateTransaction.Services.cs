@@ -150,7 +150,7 @@ public sealed partial class StateTransaction
     {
         IndexTable.SetScoped(_store, IndexTable.Services, peer, Index);
         IndexTable.SetScoped(_store, IndexTable.Nodes, peer, Index);
-        IndexTable.Set(_store, IndexTable.OfNode(node, peer), Index);
+        IndexTable.Set(_store, IndexTable.ForNode(node, peer), Index);
     }
 
     private static byte[] InstanceKey(ServiceRecord record) =>
@@ -176,11 +176,11 @@ public sealed partial class StateTransaction
 
         if (Schema.Instances.Any(_store, Keys.Create(peer, name)))
         {
-            IndexTable.Set(_store, IndexTable.OfService(name, peer), Index);
+            IndexTable.Set(_store, IndexTable.ForService(name, peer), Index);
             return;
         }
 
-        IndexTable.Remove(_store, IndexTable.OfService(name, peer));
+        IndexTable.Remove(_store, IndexTable.ForService(name, peer));
         IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
     }
 
@@ -202,7 +202,7 @@ public sealed partial class StateTransaction
         var remaining = Schema.ServicesByProxied.Prefix(_store, Keys.Create(peer, proxied));
         if (remaining.MoveNext())
         {
-            IndexTable.Set(_store, IndexTable.OfService(remaining.Current.Service.Service, peer), Index);
+            IndexTable.Set(_store, IndexTable.ForService(remaining.Current.Service.Service, peer), Index);
             return;
         }
 
@@ -225,7 +225,7 @@ public sealed partial class StateTransaction
     {
         if (peer.Length == 0)
         {
-            IndexTable.Set(_store, IndexTable.OfKindNames(kind), Index);
+            IndexTable.Set(_store, IndexTable.ForKindNames(kind), Index);
         }
     }
 
@@ -241,5 +241,5 @@ public sealed partial class StateTransaction
         );
 
     private void MoveKind(string kind, string peer) =>
-        IndexTable.SetScoped(_store, IndexTable.OfKind(kind), peer, Index);
+        IndexTable.SetScoped(_store, IndexTable.ForKind(kind), peer, Index);
 }

@@ -49,8 +49,8 @@ public sealed partial class StateView
     }
 
     /// <summary>The virtual address of a service; empty if it has none.</summary>
-    public string VirtualIPOf(string service, string peer) =>
-        Schema.VirtualIPs.Find(_view, Keys.Create(peer, service)) is { } found ? VirtualAddress.TextOf(found.IP) : "";
+    public string FindVirtualIP(string service, string peer) =>
+        Schema.VirtualIPs.Find(_view, Keys.Create(peer, service)) is { } found ? VirtualAddress.Format(found.IP) : "";
 
     /// <summary>
     /// The names of all services, each with the tags that any of its instances has. All readers get the same object
@@ -231,7 +231,7 @@ public sealed partial class StateView
         };
     }
 
-    private Node? NodeOf(ServiceRecord record) =>
+    private Node? FindNode(ServiceRecord record) =>
         Schema.Nodes.Find(_view, Keys.Create(record.Service.PeerName, record.Node));
 
     /// <summary>Finds a node by name, or else by its ID or a unique prefix of the ID.</summary>
@@ -257,7 +257,7 @@ public sealed partial class StateView
     /// </summary>
     private ulong NodeIndex(WatchSet? watch, Node? node, string name, string peer)
     {
-        var own = IndexTable.OfNode(node?.Name ?? name, peer);
+        var own = IndexTable.ForNode(node?.Name ?? name, peer);
         WatchIndex(watch, own);
         if (node is not null)
         {

@@ -9,5 +9,5 @@ public sealed partial class StateView
     /// instead.
     /// </summary>
     public int CheckCount(string node, string service) =>
-        Instances.CountOf(Schema.ChecksByService.Prefix(_view, Keys.Create("", node, service)));
+        Instances.Count(Schema.ChecksByService.Prefix(_view, Keys.Create("", node, service)));
 }

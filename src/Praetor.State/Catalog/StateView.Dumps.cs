@@ -8,7 +8,7 @@ public sealed partial class StateView
 {
     /// <summary>All nodes with their services and checks, by name.</summary>
     public Indexed<IReadOnlyList<NodeDump>> NodeDumps(WatchSet? watch, string peer) =>
-        new(CatalogIndex(watch, peer), ToList(Schema.Nodes.Prefix(_view, Keys.Create(peer))).ConvertAll(DumpOf));
+        new(CatalogIndex(watch, peer), ToList(Schema.Nodes.Prefix(_view, Keys.Create(peer))).ConvertAll(BuildDump));
 
     /// <summary>
     /// One node with its services and checks, or none. The index is the catalog's, but only this node wakes a query.
@@ -19,7 +19,7 @@ public sealed partial class StateView
         watch?.AddKey(this, Schema.Nodes.Tree, key);
         watch?.AddPrefix(this, Schema.Services.Tree, key);
         watch?.AddPrefix(this, Schema.Checks.Tree, key);
-        return new(CatalogIndex(null, peer), Schema.Nodes.Find(_view, key) is { } node ? [DumpOf(node)] : []);
+        return new(CatalogIndex(null, peer), Schema.Nodes.Find(_view, key) is { } node ? [BuildDump(node)] : []);
     }
 
     /// <summary>The instances of all services, by service, node and ID.</summary>
@@ -84,7 +84,7 @@ public sealed partial class StateView
         return IndexTable.Max(_view, tables);
     }
 
-    private NodeDump DumpOf(Node node)
+    private NodeDump BuildDump(Node node)
     {
         var key = Keys.Create(node.PeerName, node.Name);
         return new NodeDump

@@ -153,8 +153,8 @@ public sealed partial class StateView
         var index = 0UL;
         foreach (var name in names)
         {
-            WatchIndex(watch, IndexTable.OfService(name, peer));
-            index = Math.Max(index, IndexTable.Max(_view, IndexTable.OfService(name, peer)));
+            WatchIndex(watch, IndexTable.ForService(name, peer));
+            index = Math.Max(index, IndexTable.Max(_view, IndexTable.ForService(name, peer)));
         }
 
         return (index, instances);
@@ -162,7 +162,7 @@ public sealed partial class StateView
 
     private ulong ServiceIndex(WatchSet? watch, string service, string peer, bool exists, bool withChecks)
     {
-        var own = IndexTable.OfService(service, peer);
+        var own = IndexTable.ForService(service, peer);
         WatchIndex(watch, own);
         return exists ? IndexTable.Max(_view, own) : MissingServiceIndex(watch, peer, withChecks);
     }

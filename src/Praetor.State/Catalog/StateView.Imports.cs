@@ -27,5 +27,5 @@ public sealed partial class StateView
     }
 
     /// <summary>How many services of a peer have a virtual address.</summary>
-    public int VirtualIPCountOf(string peer) => Instances.CountOf(Schema.VirtualIPs.Prefix(_view, Keys.Create(peer)));
+    public int CountVirtualIPs(string peer) => Instances.Count(Schema.VirtualIPs.Prefix(_view, Keys.Create(peer)));
 }

@@ -9,7 +9,7 @@ public sealed partial class StateTransaction
     private EntrySet Entries =>
         new(
             (kind, name) => Schema.ConfigEntries.Find(_store, Keys.Create(kind, name)),
-            EntriesOf,
+            ListEntries,
             (kind, key) => StateView.ToList(Schema.ConfigEntriesByLink.Prefix(_store, Keys.Create(kind, key)))
         );
 
@@ -40,7 +40,7 @@ public sealed partial class StateTransaction
         }
 
         var present = Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.GetKey(entry));
-        var written = (withStatus ? entry : entry.WithStatusOf(present)).WithIndexes(
+        var written = (withStatus ? entry : entry.WithStatusFrom(present)).WithIndexes(
             present?.CreateIndex ?? Index,
             Index
         );
@@ -55,7 +55,7 @@ public sealed partial class StateTransaction
     /// exist.
     /// </summary>
     public WriteOutcome SetConfigEntryIfUnchanged(ConfigEntry entry, bool withStatus = false) =>
-        IsAtIndexOf(entry) ? SetConfigEntry(entry, withStatus) : WriteOutcome.NotDone;
+        HasCurrentIndex(entry) ? SetConfigEntry(entry, withStatus) : WriteOutcome.NotDone;
 
     /// <summary>Deletes a config entry, if it exists. Fails if other entries depend on it.</summary>
     public WriteOutcome DeleteConfigEntry(string kind, string name)
@@ -81,9 +81,9 @@ public sealed partial class StateTransaction
 
     /// <summary>Deletes a config entry if the stored ModifyIndex matches the argument's.</summary>
     public WriteOutcome DeleteConfigEntryIfUnchanged(ConfigEntry entry) =>
-        IsAtIndexOf(entry) ? DeleteConfigEntry(entry.Kind, entry.Name) : WriteOutcome.NotDone;
+        HasCurrentIndex(entry) ? DeleteConfigEntry(entry.Kind, entry.Name) : WriteOutcome.NotDone;
 
-    private bool IsAtIndexOf(ConfigEntry entry) =>
+    private bool HasCurrentIndex(ConfigEntry entry) =>
         (Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.GetKey(entry))?.ModifyIndex ?? 0) == entry.ModifyIndex;
 
     /// <summary>
@@ -127,7 +127,7 @@ public sealed partial class StateTransaction
     {
         if (HasDestination(before) != HasDestination(after))
         {
-            IndexTable.Set(_store, IndexTable.OfKindNames(IndexTable.KindDestination), Index);
+            IndexTable.Set(_store, IndexTable.ForKindNames(IndexTable.KindDestination), Index);
         }
     }
 

@@ -113,7 +113,7 @@ public sealed partial class StateView
     private ulong DeletionAbove(ByteString prefix)
     {
         var above = new List<RadixLeaf>();
-        _view.Tree(Schema.Tombstones.Tree).AddPrefixesOf(prefix.Span, above);
+        _view.Tree(Schema.Tombstones.Tree).CollectAddPrefixes(prefix.Span, above);
         return above.Aggregate(0UL, static (index, it) => Math.Max(index, ((Tombstone)it.Value).Index));
     }
 }

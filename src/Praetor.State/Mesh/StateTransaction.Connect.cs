@@ -21,7 +21,7 @@ public sealed partial class StateTransaction
     /// <summary>Writes the CA configuration if the stored ModifyIndex matches the argument's.</summary>
     public WriteOutcome SetCAConfigurationIfUnchanged(StoredRecord<CAConfiguration> configuration)
     {
-        if (!IsAtIndexOf(configuration.Value))
+        if (!HasCurrentIndex(configuration.Value))
         {
             return WriteOutcome.NotDone;
         }
@@ -66,7 +66,7 @@ public sealed partial class StateTransaction
         StoredRecord<CAConfiguration> configuration
     )
     {
-        if (!IsAtIndexOf(configuration.Value))
+        if (!HasCurrentIndex(configuration.Value))
         {
             return WriteOutcome.NotDone;
         }
@@ -100,6 +100,6 @@ public sealed partial class StateTransaction
         return next;
     }
 
-    private bool IsAtIndexOf(CAConfiguration configuration) =>
+    private bool HasCurrentIndex(CAConfiguration configuration) =>
         (Schema.CAConfiguration.Find(_store, [])?.Value.ModifyIndex ?? 0) == configuration.ModifyIndex;
 }

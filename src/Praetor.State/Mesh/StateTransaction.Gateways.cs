@@ -18,15 +18,15 @@ public sealed partial class StateTransaction
     private static List<string> NamesListedBy(ConfigEntry? gateway) =>
         [.. (gateway?.As<TerminatingGateway>().Services ?? []).Select(static service => service.Name)];
 
-    private List<ConfigEntry> EntriesOf(string kind) =>
+    private List<ConfigEntry> ListEntries(string kind) =>
         StateView.ToList(Schema.ConfigEntries.Prefix(_store, Keys.Create(kind)));
 
     /// <summary>The entries of the terminating gateways that list the name.</summary>
     private IEnumerable<ConfigEntry> GatewaysListing(string service) =>
-        EntriesOf(ConfigEntryKinds.TerminatingGateway).Where(gateway => StateView.NamesOf(gateway).Contains(service));
+        ListEntries(ConfigEntryKinds.TerminatingGateway).Where(gateway => StateView.GetListedNames(gateway).Contains(service));
 
     /// <summary>The instances that have the gateway's name. As in Consul, they may be of any kind.</summary>
-    private List<(string Node, NodeService Service)> InstancesOf(ConfigEntry gateway) =>
+    private List<(string Node, NodeService Service)> ListGatewayInstances(ConfigEntry gateway) =>
         [
             .. from instance in StateView.ToList(Schema.Instances.Prefix(_store, Keys.Create("", gateway.Name)))
             select (instance.Node!.Name, instance.Service!), // Not null: joined from the tables.
@@ -46,7 +46,7 @@ public sealed partial class StateTransaction
 
         var listed = NamesListedBy(gateway);
         listed.ForEach(name => EnsureVirtualIP(name, peer: ""));
-        var instances = InstancesOf(gateway);
+        var instances = ListGatewayInstances(gateway);
         foreach (var (node, service) in instances)
         {
             // Consul was observed to make nil tags and metadata empty here.
@@ -86,7 +86,7 @@ public sealed partial class StateTransaction
     /// </summary>
     private void WildcardGatewaysChanged()
     {
-        if (EntriesOf(ConfigEntryKinds.IngressGateway).Exists(HasWildcardListener) || GatewaysListing(Wildcard).Any())
+        if (ListEntries(ConfigEntryKinds.IngressGateway).Exists(HasWildcardListener) || GatewaysListing(Wildcard).Any())
         {
             IndexTable.Set(_store, IndexTable.GatewayServices, Index);
         }

@@ -34,7 +34,7 @@ public sealed partial class StateTransaction
     /// Adds, replaces or deletes one source of an entry. The operation is one of <see cref="IntentionRequest"/>.
     /// </summary>
     public WriteOutcome MutateIntention(string op, IntentionMutation mutation) =>
-        IntentionEdit.Of(Entries, op, mutation) switch
+        IntentionEdit.Plan(Entries, op, mutation) switch
         {
             { Fault: { } fault } => WriteOutcome.Rejected(fault),
             { Entry: { } entry, IsDeleted: true } => DeleteConfigEntry(entry.Kind, entry.Name),

@@ -180,7 +180,7 @@ public sealed partial class StateTransaction
     {
         foreach (var stored in Schema.Peerings.Prefix(_store, []))
         {
-            if (NameCase.Same(stored.TextOf(static it => it.Name), name))
+            if (NameCase.Same(stored.ReadText(static it => it.Name), name))
             {
                 return stored.Copy();
             }

@@ -79,7 +79,7 @@ public sealed partial class StateTransaction
 
         if (new ServiceRecord(node, service).ProxiedName is { Length: > 0 } name)
         {
-            return WithAddressesOf(service, [(VirtualAddressTag, name)], service.Port);
+            return WithOwnerAddresses(service, [(VirtualAddressTag, name)], service.Port);
         }
 
         if (service.Kind != ServiceKinds.TerminatingGateway || !IsFeatureEnabled(FeatureFlags.GatewayVirtualIPs))
@@ -95,10 +95,10 @@ public sealed partial class StateTransaction
     }
 
     private NodeService WithGatewayAddresses(NodeService instance, List<string> listed) =>
-        WithAddressesOf(instance, listed.ConvertAll(static name => ($"{VirtualAddressTag}:{name}", name)), port: 0);
+        WithOwnerAddresses(instance, listed.ConvertAll(static name => ($"{VirtualAddressTag}:{name}", name)), port: 0);
 
     /// <summary>Sets each tagged address to the virtual address of its owner, which is the name of a service.</summary>
-    private NodeService WithAddressesOf(NodeService service, List<(string Tag, string Owner)> owners, int port)
+    private NodeService WithOwnerAddresses(NodeService service, List<(string Tag, string Owner)> owners, int port)
     {
         var addresses = new SortedDictionary<string, ServiceAddress>(StringComparer.Ordinal);
         foreach (var (tag, owner) in owners)
@@ -163,7 +163,7 @@ public sealed partial class StateTransaction
     {
         if (Schema.VirtualIPs.Find(_store, Keys.Create(peer, service)) is { } present)
         {
-            return VirtualAddress.TextOf(present.IP);
+            return VirtualAddress.Format(present.IP);
         }
 
         if (TakeFreeVirtualIP() is not { } address)
@@ -182,7 +182,7 @@ public sealed partial class StateTransaction
                 IP = address,
             }
         );
-        return VirtualAddress.TextOf(address);
+        return VirtualAddress.Format(address);
     }
 
     /// <summary>
@@ -225,7 +225,7 @@ public sealed partial class StateTransaction
             return given;
         }
 
-        var offset = (free is null ? 0 : VirtualAddress.OffsetOf(free.IP)) + 1;
+        var offset = (free is null ? 0 : VirtualAddress.ReadOffset(free.IP)) + 1;
         if (offset > VirtualOffsetMax)
         {
             return null;

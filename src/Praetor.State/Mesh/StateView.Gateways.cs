@@ -19,11 +19,11 @@ public sealed partial class StateView
     private static readonly ConditionalWeakTable<ConfigEntry, HashSet<string>> ListedNames = [];
 
     /// <summary>Whether the entry of a terminating gateway has the name <c>*</c>.</summary>
-    public static bool HasWildcard(ConfigEntry gateway) => NamesOf(gateway).Contains(Wildcard);
+    public static bool HasWildcard(ConfigEntry gateway) => GetListedNames(gateway).Contains(Wildcard);
 
     /// <summary>Whether a terminating gateway serves a service, by its name or by the wildcard.</summary>
     public bool IsLinked(ConfigEntry gateway, string service) =>
-        service != Wildcard && (NamesOf(gateway).Contains(service) || (HasWildcard(gateway) && IsOutsideMesh(service)));
+        service != Wildcard && (GetListedNames(gateway).Contains(service) || (HasWildcard(gateway) && IsOutsideMesh(service)));
 
     /// <summary>
     /// Whether a terminating gateway's wildcard covers a service. The service must have a non-native instance, or be a
@@ -79,7 +79,7 @@ public sealed partial class StateView
         return false;
     }
 
-    internal static HashSet<string> NamesOf(ConfigEntry gateway) =>
+    internal static HashSet<string> GetListedNames(ConfigEntry gateway) =>
         ListedNames.GetValue(
             gateway,
             static it =>

@@ -112,7 +112,7 @@ public sealed partial class StateView
         var found = IntentionSet.Ordered(
             sources[ServiceIntentions.Wildcard]
                 .Concat(source == ServiceIntentions.Wildcard ? [] : sources[source])
-                .Select(static it => IntentionSet.Of(it.Entry, it.Source))
+                .Select(static it => IntentionSet.ToIntention(it.Entry, it.Source))
         );
         return ForMembers(watch, found).FindAll(static it => it.SourcePeer.Length == 0);
     }
@@ -144,7 +144,7 @@ public sealed partial class StateView
                 .. LegacyIntentions(null)
                     .Value.Where(it =>
                         destinations?.Any(name => NameCase.Same(name, it.DestinationName)) != false
-                        && isWanted(IntentionSet.SourceOf(it))
+                        && isWanted(IntentionSet.ToSource(it))
                     ),
             ];
         }
@@ -157,7 +157,7 @@ public sealed partial class StateView
             entries
                 .Select(static entry => entry.As<ServiceIntentions>())
                 .SelectMany(entry =>
-                    (entry.Sources ?? []).Where(isWanted).Select(source => IntentionSet.Of(entry, source))
+                    (entry.Sources ?? []).Where(isWanted).Select(source => IntentionSet.ToIntention(entry, source))
                 )
         );
     }

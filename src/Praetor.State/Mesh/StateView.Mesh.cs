@@ -82,8 +82,8 @@ public sealed partial class StateView
             var kind in (string[])[ServiceKinds.Typical, IndexTable.KindConnectEnabled, IndexTable.KindDestination]
         )
         {
-            WatchIndex(watch, IndexTable.OfKindNames(kind));
-            index = Math.Max(index, IndexTable.Max(_view, IndexTable.OfKindNames(kind)));
+            WatchIndex(watch, IndexTable.ForKindNames(kind));
+            index = Math.Max(index, IndexTable.Max(_view, IndexTable.ForKindNames(kind)));
         }
 
         return index;

@@ -27,7 +27,7 @@ public sealed partial class StateView
         // Copy only the match, because a failover to a sameness group calls this for each member.
         WatchIndex(watch, IndexTable.Peerings);
         var peering = ToList(Schema.Peerings.Prefix(_view, []))
-            .Find(stored => NameCase.Same(stored.TextOf(static it => it.Name), name))
+            .Find(stored => NameCase.Same(stored.ReadText(static it => it.Name), name))
             ?.Copy();
         return new(peering?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.Peerings), peering);
     }

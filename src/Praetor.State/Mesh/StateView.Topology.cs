@@ -23,9 +23,9 @@ public sealed partial class StateView
     /// <summary>The names of the local services of a kind, sorted without regard to case.</summary>
     public Indexed<IReadOnlyList<string>> NamesOfKind(WatchSet? watch, string kind)
     {
-        WatchIndex(watch, IndexTable.OfKindNames(kind));
+        WatchIndex(watch, IndexTable.ForKindNames(kind));
         var names = ToList(Schema.KindNames.Prefix(_view, Keys.Create(""))).Where(it => it.Kind == kind);
-        return new(IndexTable.Max(_view, IndexTable.OfKindNames(kind)), [.. names.Select(static it => it.Name)]);
+        return new(IndexTable.Max(_view, IndexTable.ForKindNames(kind)), [.. names.Select(static it => it.Name)]);
     }
 
     /// <summary>
@@ -33,7 +33,7 @@ public sealed partial class StateView
     /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> InstancesOfKind(WatchSet? watch, string kind)
     {
-        var changes = IndexTable.Scoped(IndexTable.OfKind(kind), peer: "");
+        var changes = IndexTable.Scoped(IndexTable.ForKind(kind), peer: "");
         WatchIndex(watch, changes);
 
         // Watch each name too. An instance that changes its kind advances only the indexes of its new kind, its name
@@ -49,7 +49,7 @@ public sealed partial class StateView
     /// <summary>The names of the services outside of the mesh that <c>service-defaults</c> describe.</summary>
     public Indexed<IReadOnlyList<string>> DestinationNames(WatchSet? watch)
     {
-        var changes = IndexTable.OfKindNames(IndexTable.KindDestination);
+        var changes = IndexTable.ForKindNames(IndexTable.KindDestination);
         WatchIndex(watch, changes);
         return new(
             IndexTable.Max(_view, changes),
@@ -65,7 +65,7 @@ public sealed partial class StateView
     /// <param name="among">The only names to look for, without regard to case; null for all.</param>
     public Indexed<IReadOnlyList<string>> ReachableNames(WatchSet? watch, IEnumerable<string>? among = null)
     {
-        var changes = IndexTable.OfKindNames(ServiceKinds.Typical);
+        var changes = IndexTable.ForKindNames(ServiceKinds.Typical);
         WatchIndex(watch, changes);
         WatchIndex(watch, IndexTable.VirtualIPs);
         var prefixes =

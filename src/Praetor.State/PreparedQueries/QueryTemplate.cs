@@ -102,7 +102,7 @@ public sealed class QueryTemplate
         }
 
         var budget = new StepBudget(RenderStepsMax);
-        var renderer = new Renderer(ScopeOf(name, segment) with { Budget = budget }, budget);
+        var renderer = new Renderer(BuildScope(name, segment) with { Budget = budget }, budget);
         var service = renderer.Service(_query.Service);
         if (_query.Template.RemoveEmptyTags)
         {
@@ -114,7 +114,7 @@ public sealed class QueryTemplate
         return rendered is not null;
     }
 
-    private InterpolationScope ScopeOf(string name, string segment)
+    private InterpolationScope BuildScope(string name, string segment)
     {
         var groups = _pattern?.Groups(name) ?? [];
         return new InterpolationScope(

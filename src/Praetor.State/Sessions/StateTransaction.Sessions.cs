@@ -32,7 +32,7 @@ public sealed partial class StateTransaction
             return WriteOutcome.Rejected(MissingNode);
         }
 
-        foreach (var id in SessionChecks.Of(session))
+        foreach (var id in SessionChecks.List(session))
         {
             var check = Schema.Checks.Find(_store, Keys.Create("", session.Node, id));
             if (check is null)
@@ -40,7 +40,7 @@ public sealed partial class StateTransaction
                 return WriteOutcome.Rejected($"Missing check '{id}' registration");
             }
 
-            if (check.Status == HealthStatus.Critical && Schema.SessionNameOf(check) != session.Name)
+            if (check.Status == HealthStatus.Critical && Schema.FindSessionName(check) != session.Name)
             {
                 return WriteOutcome.Rejected($"Check '{id}' is in {HealthStatus.Critical} state");
             }
@@ -102,7 +102,7 @@ public sealed partial class StateTransaction
 
     private void EndSessionsOfCheck(string node, string check, string what)
     {
-        foreach (var id in IdsOf(Schema.SessionsByCheck.Prefix(_store, Keys.Create(node, check))))
+        foreach (var id in CollectIds(Schema.SessionsByCheck.Prefix(_store, Keys.Create(node, check))))
         {
             Invalidate(id, $"check {check} of node {node} {what}");
         }
@@ -110,7 +110,7 @@ public sealed partial class StateTransaction
 
     private void EndSessionsOfNode(string node)
     {
-        foreach (var id in IdsOf(Schema.SessionsByNode.Prefix(_store, Keys.Create(node))))
+        foreach (var id in CollectIds(Schema.SessionsByNode.Prefix(_store, Keys.Create(node))))
         {
             Invalidate(id, $"node {node} was deregistered");
         }
@@ -123,7 +123,7 @@ public sealed partial class StateTransaction
     }
 
     // Copies the IDs, because the table must not change during the enumeration.
-    private static List<string> IdsOf(TableCursor<Session> sessions)
+    private static List<string> CollectIds(TableCursor<Session> sessions)
     {
         var ids = new List<string>();
         foreach (var session in sessions)

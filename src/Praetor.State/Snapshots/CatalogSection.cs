@@ -43,7 +43,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
             {
                 if (nodes.Current.PeerName.Length > 0 == isPeered)
                 {
-                    foreach (var record in OfNode(view, nodes.Current, output))
+                    foreach (var record in EncodeNode(view, nodes.Current, output))
                     {
                         yield return record;
                     }
@@ -154,7 +154,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         Schema.Nodes.Put(content, RegisteredNode.From(request));
     }
 
-    private IEnumerable<ReadOnlyMemory<byte>> OfNode(StoreView view, Node node, ArrayBufferWriter<byte> output)
+    private IEnumerable<ReadOnlyMemory<byte>> EncodeNode(StoreView view, Node node, ArrayBufferWriter<byte> output)
     {
         var request = new RegisterRequest
         {

@@ -26,14 +26,14 @@ internal static class ComparableRecords
         section.Type switch
         {
             MessageType.Index => DecidingIndexes.Select(key =>
-                BytesOf(new IndexEntry { Key = key, Value = IndexTable.Max(view, key) })
+                EncodeRecord(new IndexEntry { Key = key, Value = IndexTable.Max(view, key) })
             ),
             MessageType.ConfigEntry => StateView
                 .ToList(Schema.ConfigEntries.Prefix(view, []))
-                .Select(static it => BytesOf(new ConfigEntryRequest(it.WithSortedConditions()))),
+                .Select(static it => EncodeRecord(new ConfigEntryRequest(it.WithSortedConditions()))),
             _ => section.Encode(view, new ArrayBufferWriter<byte>()),
         };
 
-    private static ReadOnlyMemory<byte> BytesOf<T>(T record)
+    private static ReadOnlyMemory<byte> EncodeRecord<T>(T record)
         where T : IWireRecord<T> => WireRecords.Encode(record);
 }

@@ -38,7 +38,7 @@ internal static class OlderIndexes
                 index = Math.Max(index, service.Service.ModifyIndex);
             }
 
-            IndexTable.Set(content, IndexTable.OfNode(node.Name, peer: ""), index);
+            IndexTable.Set(content, IndexTable.ForNode(node.Name, peer: ""), index);
         }
     }
 }

@@ -28,7 +28,7 @@ internal sealed class ResourceSection() : SnapshotSection(MessageType.ResourceOp
     public override void Put(StoreTransaction content, ReadOnlySpan<byte> value)
     {
         var message = new MsgPackReader(value).ReadRaw();
-        var resource = Resource.Of(message);
+        var resource = Resource.Parse(message);
 
         // A snapshot has each resource once, so two with one key differ in a field that the key lacks.
         var isKeyTaken = Schema.Resources.Find(content, resource.Key) is not null;

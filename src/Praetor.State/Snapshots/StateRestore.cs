@@ -64,7 +64,7 @@ public sealed class StateRestore
 
         while (
             position < bytes.Length
-            && SectionOf(bytes[position], position).PutFirst(_content, bytes[(position + 1)..]) is { } length
+            && FindSection(bytes[position], position).PutFirst(_content, bytes[(position + 1)..]) is { } length
         )
         {
             if (EnterpriseRecords.HasOtherTenant((MessageType)bytes[position], bytes.Slice(position + 1, length)))
@@ -130,7 +130,7 @@ public sealed class StateRestore
         reader.Leave();
     }
 
-    private SnapshotSection SectionOf(byte type, int position) =>
+    private SnapshotSection FindSection(byte type, int position) =>
         (type == (byte)_catalog.Type ? _catalog : SnapshotSections.Find(type))
         ?? throw new WireFormatException(
             position,

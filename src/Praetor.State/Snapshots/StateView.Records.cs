@@ -23,20 +23,20 @@ public sealed partial class StateView
         var tables = new SortedList<string, string>(StringComparer.Ordinal);
         foreach (var section in SnapshotSections.All)
         {
-            tables.Add(MessageTypes.NameOf(section.Type), HashOf(ComparableRecords.Encode(section, _view)));
+            tables.Add(MessageTypes.GetName(section.Type), ComputeHash(ComparableRecords.Encode(section, _view)));
         }
 
         return new TableHashes
         {
-            Hash = HashOf(tables.Values.Select(static it => new ReadOnlyMemory<byte>(Convert.FromHexString(it)))),
+            Hash = ComputeHash(tables.Values.Select(static it => new ReadOnlyMemory<byte>(Convert.FromHexString(it)))),
             Tables = tables,
         };
     }
 
     /// <summary>A SHA-256 hash of the exact bytes of all records, for states that must not differ at all.</summary>
-    public string Hash() => HashOf(SnapshotRecords.EncodeContent(_view, new ArrayBufferWriter<byte>()));
+    public string Hash() => ComputeHash(SnapshotRecords.EncodeContent(_view, new ArrayBufferWriter<byte>()));
 
-    private static string HashOf(IEnumerable<ReadOnlyMemory<byte>> records)
+    private static string ComputeHash(IEnumerable<ReadOnlyMemory<byte>> records)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var record in records)

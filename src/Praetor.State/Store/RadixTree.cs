@@ -60,7 +60,7 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     public RadixLeaf? LongestPrefix(ReadOnlySpan<byte> key)
     {
         var found = new List<RadixLeaf>();
-        AddPrefixesOf(key, found);
+        CollectAddPrefixes(key, found);
         return found.LastOrDefault();
     }
 
@@ -68,7 +68,7 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     /// Adds the leaves whose keys the given key begins with, the shortest first. The time is linear in the length of
     /// the key.
     /// </summary>
-    public void AddPrefixesOf(ReadOnlySpan<byte> key, List<RadixLeaf> found)
+    public void CollectAddPrefixes(ReadOnlySpan<byte> key, List<RadixLeaf> found)
     {
         var (node, compared) = (Root, 0);
         while (node?.Inner is { } inner && key[compared..].StartsWith(inner.Path[compared..]))

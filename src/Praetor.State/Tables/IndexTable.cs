@@ -50,31 +50,31 @@ internal static class IndexTable
     private const string LocalPeer = "~";
 
     /// <summary>Prefixes an index name with a peer. An empty peer means the local cluster.</summary>
-    public static string Scoped(string name, string peer) => $"peer.{SpaceOf(peer)}:{name}";
+    public static string Scoped(string name, string peer) => $"peer.{GetPeerScope(peer)}:{name}";
 
     /// <summary>The last change of a node or one of its services.</summary>
-    public static string OfNode(string node, string peer) => Scoped("node." + node, peer);
+    public static string ForNode(string node, string peer) => Scoped("node." + node, peer);
 
     /// <summary>The last time a node was deleted.</summary>
     public static string NodeExtinction(string peer) => Scoped("node_last_extinction", peer);
 
     /// <summary>The last change of a service's instances, their nodes or their checks.</summary>
-    public static string OfService(string service, string peer) => $"peer.{SpaceOf(peer)}:service.{service}";
+    public static string ForService(string service, string peer) => $"peer.{GetPeerScope(peer)}:service.{service}";
 
     /// <summary>The last time a service lost its last instance.</summary>
     public static string ServiceExtinction(string peer) => Scoped("service_last_extinction", peer);
 
     /// <summary>The last change of a service of a kind.</summary>
-    public static string OfKind(string kind) => "service_kind." + KindName(kind);
+    public static string ForKind(string kind) => "service_kind." + KindName(kind);
 
     /// <summary>The last time the set of names of a kind of services changed.</summary>
-    public static string OfKindNames(string kind) => "kind_service_names." + KindName(kind);
+    public static string ForKindNames(string kind) => "kind_service_names." + KindName(kind);
 
     /// <summary>The key of an index, to watch it.</summary>
     public static byte[] Key(string name) => Keys.Create(name);
 
     /// <summary>An index; null if it was never set.</summary>
-    public static ulong? Find(StoreView view, string name) => ((IndexEntry?)LeafOf(view, name)?.Value)?.Value;
+    public static ulong? Find(StoreView view, string name) => ((IndexEntry?)FindLeaf(view, name)?.Value)?.Value;
 
     /// <summary>The greatest of the indexes; 0 if none was ever set.</summary>
     public static ulong Max(StoreView view, params ReadOnlySpan<string> names)
@@ -90,7 +90,7 @@ internal static class IndexTable
 
     public static void Set(StoreTransaction transaction, string name, ulong index)
     {
-        var leaf = LeafOf(transaction, name);
+        var leaf = FindLeaf(transaction, name);
         if (leaf is null)
         {
             var enlarged = transaction.EnlargedBytes;
@@ -120,14 +120,14 @@ internal static class IndexTable
     public static void Remove(StoreTransaction transaction, string name) =>
         Schema.Indexes.Remove(transaction, Keys.Create(name));
 
-    private static RadixLeaf? LeafOf(StoreView view, string name)
+    private static RadixLeaf? FindLeaf(StoreView view, string name)
     {
         var key = new KeyWriter(stackalloc byte[KeyWriter.StackSize]);
         key.Name(name);
         return view.Tree(Schema.Indexes.Tree).Find(key.Written);
     }
 
-    private static string SpaceOf(string peer) => peer.Length == 0 ? LocalPeer : peer;
+    private static string GetPeerScope(string peer) => peer.Length == 0 ? LocalPeer : peer;
 
     /// <summary>
     /// Unknown kinds share one index, because a registration can have any kind and these indexes are never removed.

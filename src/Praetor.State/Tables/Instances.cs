@@ -75,7 +75,7 @@ internal static class Instances
     {
         // Counted first, so that the array is allocated once. A cursor that has not moved can be copied.
         var checks = first;
-        Array.Resize(ref checks, first.Length + CountOf(more));
+        Array.Resize(ref checks, first.Length + Count(more));
         for (var at = first.Length; more.MoveNext(); at++)
         {
             checks[at] = more.Current;
@@ -84,7 +84,7 @@ internal static class Instances
         return checks;
     }
 
-    public static int CountOf<T>(TableCursor<T> records)
+    public static int Count<T>(TableCursor<T> records)
         where T : class
     {
         var count = 0;

@@ -11,7 +11,7 @@ internal static class KindNames
 {
     /// <summary>Whether any instance has the peer, name and kind of the given one.</summary>
     public static bool Has(StoreView view, NodeService service) =>
-        Schema.KindNames.Find(view, KeyOf(service)) is not null;
+        Schema.KindNames.Find(view, BuildKey(service)) is not null;
 
     /// <summary>
     /// Updates the counts. <c>before</c> is null for a new instance, and <c>after</c> for a deleted one.
@@ -32,7 +32,7 @@ internal static class KindNames
             return;
         }
 
-        var key = KeyOf(service);
+        var key = BuildKey(service);
         var present = Schema.KindNames.Find(store, key);
         var count = (present?.Count ?? 0) + change;
         _ =
@@ -44,7 +44,7 @@ internal static class KindNames
                 : Schema.KindNames.Remove(store, key);
     }
 
-    private static byte[] KeyOf(NodeService service)
+    private static byte[] BuildKey(NodeService service)
     {
         var key = new KeyWriter(stackalloc byte[KeyWriter.StackSize]);
         key.Name(service.PeerName);

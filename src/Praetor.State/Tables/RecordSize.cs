@@ -21,12 +21,12 @@ internal static class RecordSize
         record switch
         {
             // The generated estimate counts a field for ExpiresAt, which is a separate object if it is set.
-            DirEntry it => it.HeapBytes() - sizeof(long) + (it.ExpiresAt is null ? 0 : HeapSize.OfObject(3)),
+            DirEntry it => it.HeapBytes() - sizeof(long) + (it.ExpiresAt is null ? 0 : HeapSize.EstimateObject(3)),
 
             // The size includes room for the longest status, in the record and in its key. A change of health therefore
             // never increases the size.
             HealthCheck it => it.HeapBytes() + (3 * Math.Max(0, HealthStatus.Critical.Length - it.Status.Length)),
-            ServiceRecord it => it.Service.HeapBytes() + HeapSize.OfText(it.Node),
+            ServiceRecord it => it.Service.HeapBytes() + HeapSize.EstimateText(it.Node),
             Node it => it.HeapBytes(),
             Session it => it.HeapBytes(),
             Coordinate it => it.HeapBytes(),

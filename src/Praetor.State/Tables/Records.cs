@@ -29,7 +29,7 @@ internal static class SessionChecks
     /// <summary>
     /// The distinct check IDs in evaluation order: the legacy list, the node checks, and the service checks.
     /// </summary>
-    public static IEnumerable<string> Of(Session session) =>
+    public static IEnumerable<string> List(Session session) =>
         (session.Checks ?? [])
             .Concat(session.NodeChecks ?? [])
             .Concat((session.ServiceChecks ?? []).Select(check => check.ID))

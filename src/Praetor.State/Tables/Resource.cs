@@ -26,7 +26,7 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
     /// <summary>
     /// A resource from its message. Bytes of any other form are kept as they are, so that no snapshot loses a record.
     /// </summary>
-    public static Resource Of(ReadOnlySpan<byte> message)
+    public static Resource Parse(ReadOnlySpan<byte> message)
     {
         try
         {

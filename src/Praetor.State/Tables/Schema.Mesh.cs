@@ -16,7 +16,7 @@ internal static partial class Schema
         isUnique: false,
         static (entry, ref keys) =>
         {
-            foreach (var key in EntryLinks.KeysOf(entry))
+            foreach (var key in EntryLinks.ListKeys(entry))
             {
                 keys.Add(entry.Kind, key);
             }

@@ -16,7 +16,7 @@ internal static partial class Schema
     public static readonly int TreeCount = Enum.GetValues<StoreTree>().Length;
 
     /// <summary>The name of a tree's table or index, for logs.</summary>
-    public static string NameOf(int tree) => ((StoreTree)tree).ToString();
+    public static string GetTreeName(int tree) => ((StoreTree)tree).ToString();
 
     /// <summary>Nodes by their ID, for those that have one.</summary>
     public static readonly TableIndex<Node> NodesById = new(
@@ -128,7 +128,7 @@ internal static partial class Schema
         isUnique: false,
         static (check, ref keys) =>
         {
-            if (SessionNameOf(check) is { } name)
+            if (FindSessionName(check) is { } name)
             {
                 keys.Add(check.Node, name);
             }
@@ -174,7 +174,7 @@ internal static partial class Schema
     /// <summary>The KV store by key.</summary>
     public static readonly Table<DirEntry> Kv = new(
         StoreTree.Kv,
-        static entry => BytesOf(entry.Key),
+        static entry => GetBytes(entry.Key),
         KvBySession,
         KvByExpiry
     );
@@ -189,7 +189,7 @@ internal static partial class Schema
     /// <summary>The tombstones of deleted keys and prefixes, by key.</summary>
     public static readonly Table<Tombstone> Tombstones = new(
         StoreTree.Tombstones,
-        static tombstone => BytesOf(tombstone.Key),
+        static tombstone => GetBytes(tombstone.Key),
         TombstonesByIndex
     );
 
@@ -205,7 +205,7 @@ internal static partial class Schema
         isUnique: false,
         static (session, ref keys) =>
         {
-            foreach (var check in SessionChecks.Of(session))
+            foreach (var check in SessionChecks.List(session))
             {
                 keys.Add(session.Node, check);
             }
@@ -250,12 +250,12 @@ internal static partial class Schema
         Keys.Create(peer, IPText.TryParse(address, out var parsed) ? parsed.ToString() : address);
 
     /// <summary>The array of a key, without copying it if the key has one of its own.</summary>
-    public static byte[] BytesOf(ByteString key) =>
+    public static byte[] GetBytes(ByteString key) =>
         MemoryMarshal.TryGetArray(key.Memory, out var array) && array.Array is { } own && own.Length == key.Length
             ? own
             : key.Span.ToArray();
 
     /// <summary>The name of the sessions that set the check's status; null for any other check.</summary>
-    public static string? SessionNameOf(HealthCheck check) =>
+    public static string? FindSessionName(HealthCheck check) =>
         check is { Type: "session", PeerName: "", Definition.SessionName: { Length: > 0 } name } ? name : null;
 }

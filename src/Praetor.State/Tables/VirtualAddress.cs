@@ -9,14 +9,14 @@ internal static class VirtualAddress
     private const uint Range = 240u << 24;
 
     /// <summary>The offset from the start of the range.</summary>
-    public static uint OffsetOf(byte[]? address) =>
+    public static uint ReadOffset(byte[]? address) =>
         address is { Length: >= 4 } ? BinaryPrimitives.ReadUInt32BigEndian(address.AsSpan(address.Length - 4)) : 0;
 
     /// <summary>The address that clients connect to.</summary>
-    public static string TextOf(byte[]? address)
+    public static string Format(byte[]? address)
     {
         Span<byte> bytes = stackalloc byte[4];
-        BinaryPrimitives.WriteUInt32BigEndian(bytes, Range + OffsetOf(address));
+        BinaryPrimitives.WriteUInt32BigEndian(bytes, Range + ReadOffset(address));
         return new IPAddress(bytes).ToString();
     }
 }

@@ -121,6 +121,6 @@ internal readonly record struct WatchedRange(int Tree, bool IsPrefix, byte[] Key
     /// </summary>
     public override string ToString() =>
         Tree == Schema.AclTokens.Tree
-            ? Schema.NameOf(Tree)
-            : $"{Schema.NameOf(Tree)} {Encoding.UTF8.GetString(Key).Replace('\0', '/')}{(IsPrefix ? "*" : "")}";
+            ? Schema.GetTreeName(Tree)
+            : $"{Schema.GetTreeName(Tree)} {Encoding.UTF8.GetString(Key).Replace('\0', '/')}{(IsPrefix ? "*" : "")}";
 }

@@ -49,7 +49,7 @@ internal sealed class WatchedTree
             points.Add(exact);
         }
 
-        _prefixes.Current.AddPrefixesOf(key, _found);
+        _prefixes.Current.CollectAddPrefixes(key, _found);
         foreach (var leaf in _found)
         {
             points.Add((WatchPoint)leaf.Value);

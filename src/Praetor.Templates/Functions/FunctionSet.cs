@@ -65,7 +65,7 @@ public sealed class FunctionSet
         return Add(
             new TemplateFunction(
                 name,
-                [.. parameters.Skip(takesToken ? 1 : 0).Select(GoTypeOf)],
+                [.. parameters.Skip(takesToken ? 1 : 0).Select(ToGoType)],
                 (run, arguments) => body(takesToken ? [run.Cancellation, .. arguments] : arguments)
             )
             {
@@ -74,7 +74,7 @@ public sealed class FunctionSet
         );
     }
 
-    private static GoType GoTypeOf(Type type)
+    private static GoType ToGoType(Type type)
     {
         if (type == typeof(string) || type == typeof(string[]))
         {

@@ -24,7 +24,7 @@ internal static class Indexing
     public static object? Index(object? value, object?[] indexes) =>
         value is null
             ? throw new TemplateException("index of untyped nil")
-            : indexes.Aggregate<object?, object?>(value, ItemOf);
+            : indexes.Aggregate<object?, object?>(value, GetItem);
 
     /// <summary>
     /// Evaluates <c>x[:]</c>, <c>x[a:]</c>, <c>x[a:b]</c> or <c>x[a:b:c]</c>, depending on the number of indexes.
@@ -49,7 +49,7 @@ internal static class Indexing
 
         var length = Length(value);
         int[] bounds = [0, length, length];
-        indexes.Select(index => PositionOf(index, length)).ToArray().CopyTo(bounds, 0);
+        indexes.Select(index => ToPosition(index, length)).ToArray().CopyTo(bounds, 0);
         foreach (var (low, high) in bounds.Zip(bounds.Skip(1)).Where(static pair => pair.First > pair.Second))
         {
             throw new TemplateException($"invalid slice index: {low} > {high}");
@@ -62,22 +62,22 @@ internal static class Indexing
                 .FromScalar(GoString.FromBytes(GoString.ToBytes((string)scalar!).AsSpan(bounds[0]..bounds[1]))); // Checked above.
     }
 
-    private static object? ItemOf(object? value, object? index) =>
+    private static object? GetItem(object? value, object? index) =>
         GoValues.ToScalar(value) switch
         {
             null or GoStruct { IsNil: true } => throw new TemplateException("index of nil pointer"),
-            GoMap { Type: { Key: { } key, Element: { } element } } map => KeyOf(index, key) is { } wanted
+            GoMap { Type: { Key: { } key, Element: { } element } } map => ConvertKey(index, key) is { } wanted
             && map.Entries.TryGetValue(wanted, out var item)
                 ? item
                 : element.Zero,
-            GoList list => list.Items[ItemPositionOf(index, list.Items.Count, "slice")],
+            GoList list => list.Items[ValidateItemPosition(index, list.Items.Count, "slice")],
             string text when GoString.ToBytes(text) is var bytes => bytes[
-                ItemPositionOf(index, bytes.Length, "string")
+                ValidateItemPosition(index, bytes.Length, "string")
             ],
             _ => throw new TemplateException($"can't index item of type {GoValues.GetGoType(value!)}"), // Null was handled above.
         };
 
-    private static object? KeyOf(object? index, GoType key)
+    private static object? ConvertKey(object? index, GoType key)
     {
         if (index is null)
         {
@@ -98,12 +98,12 @@ internal static class Indexing
     }
 
     /// <summary>Validates an index. Go has a separate error message for an index that equals the length.</summary>
-    private static int ItemPositionOf(object? index, int length, string kind) =>
-        PositionOf(index, length) is var position && position < length
+    private static int ValidateItemPosition(object? index, int length, string kind) =>
+        ToPosition(index, length) is var position && position < length
             ? position
             : throw new TemplateException($"reflect: {kind} index out of range");
 
-    private static int PositionOf(object? index, int length) =>
+    private static int ToPosition(object? index, int length) =>
         GoValues.ToInteger(index) switch
         {
             null => throw new TemplateException(

@@ -17,7 +17,7 @@ internal readonly record struct ExactDecimal(BigInteger Digits, int Scale)
 
     /// <summary>The shortest decimal that reads back as the value.</summary>
     /// <exception cref="TemplateException">The value is infinite or NaN.</exception>
-    public static ExactDecimal Of(double value)
+    public static ExactDecimal FromDouble(double value)
     {
         if (!double.IsFinite(value))
         {

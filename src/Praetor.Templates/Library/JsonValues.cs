@@ -17,13 +17,13 @@ public static class JsonValues
     public static readonly GoType NumberType = GoType.String.Named(
         "json.Number",
         new FunctionSet()
-            .Add(new TemplateFunction("String", [], static (_, all) => DigitsOf(all[0])))
+            .Add(new TemplateFunction("String", [], static (_, all) => GetDigits(all[0])))
             .Add(
                 new TemplateFunction(
                     "Int64",
                     [],
                     static (_, all) =>
-                        Checked("ParseInt", all[0], GoNumber.ParseDecimal(DigitsOf(all[0]), out var value), value)
+                        Checked("ParseInt", all[0], GoNumber.ParseDecimal(GetDigits(all[0]), out var value), value)
                 )
             )
             .Add(
@@ -31,7 +31,7 @@ public static class JsonValues
                     "Float64",
                     [],
                     static (_, all) =>
-                        Checked("ParseFloat", all[0], GoNumber.ParseFloat(DigitsOf(all[0]), out var value), value)
+                        Checked("ParseFloat", all[0], GoNumber.ParseFloat(GetDigits(all[0]), out var value), value)
                 )
             )
     );
@@ -66,7 +66,7 @@ public static class JsonValues
     /// <param name="escapesHtml">Whether <c>&lt;</c>, <c>&gt;</c> and <c>&amp;</c> are escaped.</param>
     /// <exception cref="TemplateException">JSON cannot represent the value, or the value is too large.</exception>
     public static string Write(object? value, bool isPretty = false, bool escapesHtml = true) =>
-        new JsonPrinter(isPretty, escapesHtml).TextOf(value);
+        new JsonPrinter(isPretty, escapesHtml).Format(value);
 
     private static object? Read(ref Utf8JsonReader reader, bool keepsNumbers)
     {
@@ -110,10 +110,10 @@ public static class JsonValues
         }
     }
 
-    private static string DigitsOf(object? number) => GoValues.ToScalar(number) as string ?? "";
+    private static string GetDigits(object? number) => GoValues.ToScalar(number) as string ?? "";
 
     private static object Checked(string function, object? number, GoNumberFault fault, object value) =>
         fault == GoNumberFault.None
             ? value
-            : throw new TemplateException(GoNumber.Describe(function, DigitsOf(number), fault));
+            : throw new TemplateException(GoNumber.Describe(function, GetDigits(number), fault));
 }

@@ -18,7 +18,7 @@ internal static class Patterns
         pattern.IsMatch(text, new(long.MaxValue, cancellationToken));
 
     public static IEnumerable<string> FindAll(GoPattern pattern, string text, CancellationToken cancellationToken) =>
-        pattern.Matches(text, cancellationToken).Select(match => text[WholeOf(match)]);
+        pattern.Matches(text, cancellationToken).Select(match => text[GetWholeMatch(match)]);
 
     /// <summary>
     /// Replaces all matches. In the replacement, <c>$name</c> and <c>${name}</c> refer to a group by number or name,
@@ -35,9 +35,9 @@ internal static class Patterns
         var at = 0;
         foreach (var match in pattern.Matches(text, cancellationToken))
         {
-            output.AppendBounded(text.AsSpan()[at..WholeOf(match).Start]);
-            Expand(output, replacement, name => text[GroupOf(pattern, match, name) ?? ..0]);
-            at = WholeOf(match).End.Value;
+            output.AppendBounded(text.AsSpan()[at..GetWholeMatch(match).Start]);
+            Expand(output, replacement, name => text[FindGroup(pattern, match, name) ?? ..0]);
+            at = GetWholeMatch(match).End.Value;
         }
 
         return output.Append(text.AsSpan(at)).ToString();
@@ -50,7 +50,7 @@ internal static class Patterns
     {
         List<string> parts = [];
         var (begin, end) = (0, 0);
-        foreach (var match in pattern.Matches(text, cancellationToken).Select(WholeOf))
+        foreach (var match in pattern.Matches(text, cancellationToken).Select(GetWholeMatch))
         {
             if (count > 0 && parts.Count == count - 1)
             {
@@ -69,7 +69,7 @@ internal static class Patterns
         return end == text.Length ? parts : [.. parts, text[begin..]];
     }
 
-    private static Range WholeOf(IReadOnlyList<Range?> match) => match[0].GetValueOrDefault();
+    private static Range GetWholeMatch(IReadOnlyList<Range?> match) => match[0].GetValueOrDefault();
 
     private static void Expand(StringBuilder output, ReadOnlySpan<char> rest, Func<string, string> group)
     {
@@ -95,7 +95,7 @@ internal static class Patterns
         output.AppendBounded(rest);
     }
 
-    private static Range? GroupOf(GoPattern pattern, IReadOnlyList<Range?> match, string name) =>
+    private static Range? FindGroup(GoPattern pattern, IReadOnlyList<Range?> match, string name) =>
         name is not ['0', _, ..] && int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? match.ElementAtOrDefault(number)
             : match.Skip(1).Where((range, at) => range is not null && pattern.GroupNames[at] == name).FirstOrDefault();

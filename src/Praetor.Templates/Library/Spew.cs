@@ -70,11 +70,11 @@ public sealed class Spew
     private static bool HasMembers(GoObject value) =>
         value is GoList or GoMap or GoStruct && !value.IsNil && value.Type.Methods?.Find("String") is null;
 
-    private static string TextOf(object? value) =>
+    private static string FormatValue(object? value) =>
         value is GoObject { IsNil: true } ? "<nil>" : GoFormat.Sprint([value]);
 
     /// <summary>Lists the members of a value. Key is set only for a map, and Field only for a struct.</summary>
-    private static IEnumerable<(object? Key, GoField? Field, object? Value)> MembersOf(GoObject value) =>
+    private static IEnumerable<(object? Key, GoField? Field, object? Value)> ListMembers(GoObject value) =>
         value switch
         {
             GoList list => list.Items.Select(static it => ((object?)null, (GoField?)null, it)),
@@ -108,7 +108,7 @@ public sealed class Spew
         else
         {
             var isQuoted = type.Kind == GoKind.String && type.Methods?.Find("String") is null;
-            _output.AppendBounded(isQuoted ? GoQuote.QuoteWhole(TextOf(value)) : TextOf(value));
+            _output.AppendBounded(isQuoted ? GoQuote.QuoteWhole(FormatValue(value)) : FormatValue(value));
         }
 
         _output.Append(type.Kind == GoKind.Pointer ? ")" : "");
@@ -118,7 +118,7 @@ public sealed class Spew
     {
         var (separator, inner) = ("", lineBreak + " ");
         _output.Append('{');
-        foreach (var (key, field, value) in MembersOf(composite))
+        foreach (var (key, field, value) in ListMembers(composite))
         {
             _output.Append(separator).Append(inner).Append(field?.Name);
             if (key is not null)
@@ -148,7 +148,7 @@ public sealed class Spew
         _output.Append(isPointer && showsAddresses ? $"({ValuePrinter.Address})" : "");
         if (value is not GoObject composite || !HasMembers(composite))
         {
-            _output.AppendBounded(TextOf(value));
+            _output.AppendBounded(FormatValue(value));
             return;
         }
 
@@ -158,7 +158,7 @@ public sealed class Spew
             : composite is GoMap ? "map["
             : "{"
         );
-        foreach (var (key, field, member) in MembersOf(composite))
+        foreach (var (key, field, member) in ListMembers(composite))
         {
             _output
                 .Append(separator)

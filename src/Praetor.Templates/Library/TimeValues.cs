@@ -22,7 +22,7 @@ public static class TimeValues
 
     private static readonly GoType MonthType = WithText(
         GoType.Int.Named("time.Month"),
-        static month => Moment.NameOf((int)(nint)month)
+        static month => Moment.GetMonthName((int)(nint)month)
     );
     private static readonly GoType WeekdayType = WithText(
         GoType.Int.Named("time.Weekday"),

@@ -82,7 +82,7 @@ internal static class FloatText
             var isTie = count >= 0 && Text.AsSpan(count) is "5";
             if (count < 0 || (isTie ? count == 0 || Text[count - 1] % 2 == 0 : Text[count] < '5'))
             {
-                return Of(Text[..Math.Max(count, 0)], Point);
+                return Create(Text[..Math.Max(count, 0)], Point);
             }
 
             var kept = Text[..count].TrimEnd('9');
@@ -107,10 +107,10 @@ internal static class FloatText
             var point = parts[0].IndexOf('.', StringComparison.Ordinal);
             var all = parts[0].Replace(".", "", StringComparison.Ordinal);
             var significant = all.TrimStart('0');
-            return Of(significant, (point < 0 ? all.Length : point) + exponent - (all.Length - significant.Length));
+            return Create(significant, (point < 0 ? all.Length : point) + exponent - (all.Length - significant.Length));
         }
 
-        private static Digits Of(string digits, int point) =>
+        private static Digits Create(string digits, int point) =>
             digits.TrimEnd('0') is { Length: > 0 } text ? new Digits(text, point) : new Digits("", 1);
     }
 }

@@ -25,8 +25,8 @@ internal static class IntegerText
                 Convert.ToString(unchecked((long)magnitude), 8),
                 directive
             ),
-            'c' => directive.Pad(RuneOf(value).ToString()),
-            'q' => directive.Pad(GoQuote.Quote(RuneOf(value).ToString(), '\'', isAscii: directive.Has('+'))),
+            'c' => directive.Pad(ToRune(value).ToString()),
+            'q' => directive.Pad(GoQuote.Quote(ToRune(value).ToString(), '\'', isAscii: directive.Has('+'))),
             'U' => directive.Pad(CodePoint(value, directive), allowsZeros: false),
             _ => null,
         };
@@ -58,10 +58,10 @@ internal static class IntegerText
     private static string CodePoint(Int128 value, Directive directive)
     {
         var text = "U+" + Digits(unchecked((ulong)value), "X").PadLeft(Math.Max(directive.Precision ?? 0, 4), '0');
-        var rune = RuneOf(value);
+        var rune = ToRune(value);
         return directive.Has('#') && rune.Value == value && GoUnicode.IsPrintable(rune) ? $"{text} '{rune}'" : text;
     }
 
-    private static Rune RuneOf(Int128 value) =>
+    private static Rune ToRune(Int128 value) =>
         Rune.TryCreate(int.CreateSaturating(value), out var rune) ? rune : Rune.ReplacementChar;
 }

@@ -32,13 +32,13 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
         {
             output.Append(StringText.Format(GoValues.GetGoType(value).Name, directive with { Verb = new Rune('s') }));
         }
-        else if (OwnTextOf(value) is null && GoValues.ToScalar(value) is GoObject composite)
+        else if (CallStringMethod(value) is null && GoValues.ToScalar(value) is GoObject composite)
         {
             PrintComposite(composite);
         }
         else
         {
-            output.Append(ScalarText(OwnTextOf(value) ?? GoValues.ToScalar(value)) ?? WrongVerb(value));
+            output.Append(ScalarText(CallStringMethod(value) ?? GoValues.ToScalar(value)) ?? WrongVerb(value));
         }
 
         GoValues.CheckLength(output.Length);
@@ -56,7 +56,7 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
     /// Calls the value's <c>String</c> method. Returns null if there is no such method, or if the verb does not apply
     /// to strings.
     /// </summary>
-    private string? OwnTextOf(object value) =>
+    private string? CallStringMethod(object value) =>
         value is GoObject { Type.Methods: { } methods } and not GoStruct { IsNil: true }
         && directive is { IsGoSyntax: false, Verb.Value: 'v' or 's' or 'q' or 'x' or 'X' }
             ? methods.Find("String")?.Body(null!, [value]) as string // Such a method executes no template.

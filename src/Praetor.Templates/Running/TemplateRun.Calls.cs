@@ -22,7 +22,7 @@ public sealed partial class TemplateRun
             var type = function.Parameters[Math.Min(at, function.Parameters.Count - 1)];
             var value =
                 at < arguments.Written.Length
-                    ? ArgumentOf(arguments.Written[at], type, dot)
+                    ? EvaluateArgument(arguments.Written[at], type, dot)
                     : Checked(arguments.Piped, type);
             if (function.StopsAt is { } deciding && GoValues.IsTrue(value) == deciding)
             {
@@ -71,12 +71,12 @@ public sealed partial class TemplateRun
         }
     }
 
-    private object? ArgumentOf(Operand operand, GoType type, object? dot)
+    private object? EvaluateArgument(Operand operand, GoType type, object? dot)
     {
         _at = operand.At;
         return operand switch
         {
-            Operand.Literal literal => ValueOf(literal, type),
+            Operand.Literal literal => ConvertLiteral(literal, type),
             Operand.Nil => type.CanBeNil ? type.Zero : throw new TemplateException($"cannot assign nil to {type}"),
             _ => Checked(Evaluate(operand, dot, Arguments.None(operand.At)), type),
         };
@@ -88,7 +88,7 @@ public sealed partial class TemplateRun
         : throw new TemplateException($"wrong type for value; expected {type}; got {GoValues.GetGoType(value)}");
 
     /// <summary>Converts a literal to the parameter's type. Other arguments are not converted.</summary>
-    private object ValueOf(Operand.Literal literal, GoType type) =>
+    private object ConvertLiteral(Operand.Literal literal, GoType type) =>
         (type.Kind, literal.Value) switch
         {
             (GoKind.Any, NumberLiteral { IsWrittenAsFloat: true } number) => number.Float,
@@ -100,10 +100,10 @@ public sealed partial class TemplateRun
             (GoKind.Any or GoKind.Bool, bool) or (GoKind.Any or GoKind.String, string) => type.FromScalar(
                 literal.Value
             ),
-            _ => throw new TemplateException(MismatchOf(_template.Source.TextOf(literal.At), type)),
+            _ => throw new TemplateException(DescribeMismatch(_template.Source.GetText(literal.At), type)),
         };
 
-    private static string MismatchOf(string literal, GoType type) =>
+    private static string DescribeMismatch(string literal, GoType type) =>
         type.Kind switch
         {
             GoKind.Any => $"{literal} overflows int",

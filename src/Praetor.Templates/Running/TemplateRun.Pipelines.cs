@@ -41,12 +41,12 @@ public sealed partial class TemplateRun
             Operand.Function function => Call(function.Target, null, dot, arguments),
             Operand.Selection selection => Select(selection, dot, arguments),
             _ when arguments.Count > 0 => throw new TemplateException(
-                $"can't give argument to non-function {_template.Source.TextOf(operand.At)}"
+                $"can't give argument to non-function {_template.Source.GetText(operand.At)}"
             ),
             Operand.Dot => dot,
             Operand.Variable variable => _variables[IndexOf(variable.Name)].Value,
             Operand.Parenthesized inner => Evaluate(inner.Pipeline, dot),
-            Operand.Literal literal => ValueOf(literal, GoType.Any),
+            Operand.Literal literal => ConvertLiteral(literal, GoType.Any),
             _ => throw new TemplateException("nil is not a command"),
         };
     }
@@ -87,7 +87,7 @@ public sealed partial class TemplateRun
             var (receiver, type) = (value, GoValues.GetGoType(value));
             (value, isOfAnyType) = type.Methods?.Find(name) is { } method
                 ? (Call(method, receiver, dot, given), false)
-                : MemberOf(receiver, isOfAnyType ? GoType.Any : type, name, hasArguments: given.Count > 0);
+                : ReadMember(receiver, isOfAnyType ? GoType.Any : type, name, hasArguments: given.Count > 0);
         }
 
         return value;
@@ -96,7 +96,7 @@ public sealed partial class TemplateRun
     /// <summary>
     /// Returns a struct field or map entry, and whether error messages show its type as <c>interface {}</c>.
     /// </summary>
-    private (object? Value, bool IsOfAnyType) MemberOf(
+    private (object? Value, bool IsOfAnyType) ReadMember(
         object receiver,
         GoType declared,
         string name,
@@ -111,11 +111,11 @@ public sealed partial class TemplateRun
                 throw new TemplateException($"nil pointer evaluating {declared}.{name}"),
             GoMap { Type.Key: { } key } map when key.Accepts(GoType.String) => hasArguments
                 ? throw new TemplateException($"{name} is not a method but has arguments")
-                : EntryOf(map, name),
+                : ReadEntry(map, name),
             _ => throw new TemplateException($"can't evaluate field {name} in type {declared}"),
         };
 
-    private (object? Value, bool IsOfAnyType) EntryOf(GoMap map, string key)
+    private (object? Value, bool IsOfAnyType) ReadEntry(GoMap map, string key)
     {
         var isOfAnyType = map.Type.Element == GoType.Any;
         return map.Entries.TryGetValue(key, out var value)

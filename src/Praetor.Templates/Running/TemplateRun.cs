@@ -147,7 +147,7 @@ public sealed partial class TemplateRun
     private Flow Repeat(Node.Range range, object? dot)
     {
         var names = range.Pipeline.Variables;
-        var items = ItemsOf(Evaluate(range.Pipeline, dot), hasKey: names.Length > 1);
+        var items = EnumerateItems(Evaluate(range.Pipeline, dot), hasKey: names.Length > 1);
         var (declared, isEmpty) = (_variables.Count, true);
         foreach (var (key, item) in items)
         {
@@ -169,7 +169,7 @@ public sealed partial class TemplateRun
         return isEmpty && Run(range.Otherwise, dot) == Flow.Continue ? Flow.Continue : Flow.Next;
     }
 
-    private static IEnumerable<(object? Key, object? Item)> ItemsOf(object? value, bool hasKey) =>
+    private static IEnumerable<(object? Key, object? Item)> EnumerateItems(object? value, bool hasKey) =>
         value switch
         {
             null => [],

@@ -17,7 +17,7 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
     /// <summary>Parses a number literal. Returns null if the literal is invalid.</summary>
     /// <param name="text">The text of a number token.</param>
     /// <param name="cause">Go's error if the result is null.</param>
-    public static NumberLiteral? OfNumber(string text, out string cause)
+    public static NumberLiteral? ParseNumber(string text, out string cause)
     {
         cause = $"illegal number syntax: {GoQuote.Quote(text)}";
         if (MisplacedUnderscore().IsMatch(text))
@@ -36,7 +36,7 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
             return From(unsigned);
         }
 
-        if (FloatOf(digits) is not { } value)
+        if (ParseFloat(digits) is not { } value)
         {
             return null;
         }
@@ -54,7 +54,7 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
     /// <summary>
     /// Parses a literal such as <c>'a'</c> or <c>'\n'</c>. Returns null unless it contains exactly one character.
     /// </summary>
-    public static NumberLiteral? OfCharacter(string text)
+    public static NumberLiteral? ParseCharacter(string text)
     {
         if (text is "'\"'" or @"'\''")
         {
@@ -87,7 +87,7 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
 
     private static NumberLiteral From(Int128 whole) => new(whole, (double)whole, IsWrittenAsFloat: false);
 
-    private static double? FloatOf(string digits)
+    private static double? ParseFloat(string digits)
     {
         if (HexFloat().Match(digits) is not { Success: true, Groups: var parts })
         {

@@ -93,7 +93,7 @@ internal sealed partial class Parser
     {
         var token = Take();
         List<string> names = token.Kind == TokenKind.Field ? [token.Text[1..]] : [];
-        var receiver = TermOf(token);
+        var receiver = ParseTerm(token);
         var position = IsAtField() ? Next.Start : token.Start;
         if (IsAtField() && names.Count == 0 && receiver is Operand.Literal or Operand.Nil or Operand.Dot)
         {
@@ -116,7 +116,7 @@ internal sealed partial class Parser
         bool IsAtField() => Next is { Kind: TokenKind.Field, FollowsSpace: false };
     }
 
-    private Operand TermOf(Token token) =>
+    private Operand ParseTerm(Token token) =>
         token.Kind switch
         {
             TokenKind.Dot or TokenKind.Field => new Operand.Dot(token.Extent),
@@ -125,13 +125,13 @@ internal sealed partial class Parser
                 token.Text == "true",
                 token.Extent
             ),
-            TokenKind.Identifier => new Operand.Function(FunctionOf(token.Text), token.Extent),
+            TokenKind.Identifier => new Operand.Function(ResolveFunction(token.Text), token.Extent),
             TokenKind.Variable => _variables.Contains(token.Text)
                 ? new Operand.Variable(token.Text, token.Extent)
                 : throw Error($"undefined variable {GoQuote.Quote(token.Text)}"),
             TokenKind.LeftParen => ReadParenthesized(),
-            TokenKind.String => new Operand.Literal(StringOf(token), token.Extent),
-            _ => new Operand.Literal(NumberOf(token), token.Extent),
+            TokenKind.String => new Operand.Literal(ParseString(token), token.Extent),
+            _ => new Operand.Literal(ParseNumber(token), token.Extent),
         };
 
     private Operand.Parenthesized ReadParenthesized()
@@ -141,14 +141,14 @@ internal sealed partial class Parser
         return new Operand.Parenthesized(pipeline, new Extent(start, _tokens[_next - 1].Start, start));
     }
 
-    private TemplateFunction FunctionOf(string name) =>
+    private TemplateFunction ResolveFunction(string name) =>
         functions.Find(name) ?? Builtins.All.Find(name) ?? throw Error($"function {GoQuote.Quote(name)} not defined");
 
-    private string StringOf(Token literal) =>
+    private string ParseString(Token literal) =>
         GoLiteral.ReadBytes(literal.Text) is { } bytes ? GoString.FromBytes(bytes) : throw Error("invalid syntax");
 
-    private NumberLiteral NumberOf(Token literal) =>
+    private NumberLiteral ParseNumber(Token literal) =>
         literal.Kind == TokenKind.Character
-            ? NumberLiteral.OfCharacter(literal.Text) ?? throw Error($"malformed character constant: {literal.Text}")
-            : NumberLiteral.OfNumber(literal.Text, out var cause) ?? throw Error(cause);
+            ? NumberLiteral.ParseCharacter(literal.Text) ?? throw Error($"malformed character constant: {literal.Text}")
+            : NumberLiteral.ParseNumber(literal.Text, out var cause) ?? throw Error(cause);
 }

@@ -223,7 +223,7 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
     }
 
     private string ReadName(string context) =>
-        Take() is { Kind: TokenKind.String } name ? StringOf(name) : throw Unexpected(_tokens[_next - 1], context);
+        Take() is { Kind: TokenKind.String } name ? ParseString(name) : throw Unexpected(_tokens[_next - 1], context);
 
     private void TakeEnd(string causeForElse)
     {

@@ -8,23 +8,23 @@ internal sealed record SourceText(string Name, string Text)
     /// <summary>Creates a parse error at a character offset.</summary>
     public TemplateException ParseError(int offset, string cause)
     {
-        var place = PlaceOf(offset);
+        var place = Locate(offset);
         return new TemplateException($"template: {Name}:{place.Line}: {cause}", place);
     }
 
     /// <summary>Creates an execution error for an expression in the named template.</summary>
     public TemplateException RunError(Extent at, string template, string cause)
     {
-        var place = PlaceOf(at.Position);
+        var place = Locate(at.Position);
         return new TemplateException(
-            $"template: {Name}:{place.Line}:{place.Column}: executing {GoQuote.Quote(template)} at <{TextOf(at)}>: {cause}",
+            $"template: {Name}:{place.Line}:{place.Column}: executing {GoQuote.Quote(template)} at <{GetText(at)}>: {cause}",
             place
         );
     }
 
-    public string TextOf(Extent extent) => Text[extent.Start..extent.End];
+    public string GetText(Extent extent) => Text[extent.Start..extent.End];
 
-    private TemplatePlace PlaceOf(int offset)
+    private TemplatePlace Locate(int offset)
     {
         var before = Text.AsSpan(0, offset);
         var start = before.LastIndexOf('\n') + 1;

@@ -89,7 +89,7 @@ public sealed class GoNamed(GoType type, object value) : GoObject(type)
 /// <summary>
 /// A channel. Each item is received only once, even if several <c>range</c> actions read the channel.
 /// </summary>
-/// <param name="type">From <see cref="GoType.ChannelOf"/>.</param>
+/// <param name="type">From <see cref="GoType.CreateChannel"/>.</param>
 /// <param name="receive">Gives the next item, or null at the end.</param>
 public sealed class GoChannel(GoType type, Func<object?> receive) : GoObject(type)
 {

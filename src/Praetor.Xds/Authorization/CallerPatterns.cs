@@ -55,7 +55,7 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     /// <remarks>
     /// The dot of a trust domain is not escaped, as in Consul; <see cref="TrustedPeers.IsUsable"/> makes that safe.
     /// </remarks>
-    public string? OriginOf(Intention intention)
+    public string? BuildOriginPattern(Intention intention)
     {
         if (intention.SourcePeer.Length == 0)
         {
@@ -76,7 +76,7 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     }
 
     /// <summary>Matches a source that connects directly.</summary>
-    public Principal ByCertificate(Intention intention) => Authenticated($"^{IdOf(intention)}$");
+    public Principal ByCertificate(Intention intention) => Authenticated($"^{BuildIdPattern(intention)}$");
 
     /// <summary>
     /// Matches connections from this cluster's mesh gateways. The <c>x-forwarded-client-cert</c> header can be trusted
@@ -118,19 +118,19 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
                 StringMatch = new StringMatcher
                 {
                     SafeRegex = Matchers.Pattern(
-                        $"^{BeforeUri}URI={IdOf(intention)}(?:{(restricts ? "[;,]" : ",")}.*)?$"
+                        $"^{BeforeUri}URI={BuildIdPattern(intention)}(?:{(restricts ? "[;,]" : ",")}.*)?$"
                     ),
                 },
             },
         };
 
-    private string IdOf(Intention intention) =>
-        $"spiffe://{OriginOf(intention)}/ns/default/dc/[^/]+/svc/{PatternOf(intention.SourceName)}";
+    private string BuildIdPattern(Intention intention) =>
+        $"spiffe://{BuildOriginPattern(intention)}/ns/default/dc/[^/]+/svc/{BuildServicePattern(intention.SourceName)}";
 
     /// <summary>
     /// Returns a pattern for the service name as it appears in certificates, where slashes and spaces are escaped.
     /// </summary>
-    private static string PatternOf(string service) =>
+    private static string BuildServicePattern(string service) =>
         service == ServiceIntentions.Wildcard
             ? "[^/]+"
             : Matchers.Quoted(new ServiceSpiffeId("", "", service).ToString().Split('/')[^1]);

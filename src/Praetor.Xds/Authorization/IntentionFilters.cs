@@ -29,7 +29,7 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
             return null;
         }
 
-        var rules = new RbacRules(context, Subject, issuers: null).Of(intentions, new(roots.TrustDomain, Peers));
+        var rules = new RbacRules(context, Subject, issuers: null).Build(intentions, new(roots.TrustDomain, Peers));
         context.Budget.Charge(rules.CalculateSize());
         return ListenerStyle.CreateFilter(
             "envoy.filters.network.rbac",
@@ -57,10 +57,10 @@ internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : D
         }
 
         var providers = JwtProviders.Usable(context, JwtProviders.NamedBy(intentions));
-        var issuers = JwtProviders.IssuersOf(providers);
-        var rules = new RbacRules(context, Subject, issuers).Of(intentions, new(roots.TrustDomain, Peers));
+        var issuers = JwtProviders.MapIssuers(providers);
+        var rules = new RbacRules(context, Subject, issuers).Build(intentions, new(roots.TrustDomain, Peers));
         var rbac = ListenerStyle.CreateHttpFilter(RbacRules.HttpFilterName, new HttpRbac { Rules = rules });
-        HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.FilterOf(providers), rbac] : [rbac];
+        HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.BuildFilter(providers), rbac] : [rbac];
         context.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));
         return filters;
     }

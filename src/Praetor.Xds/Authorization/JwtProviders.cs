@@ -36,7 +36,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
     public override bool IsCommon => true;
 
     /// <summary>Returns the metadata key under which the filter stores a verified token's claims for RBAC.</summary>
-    public static string PayloadKeyOf(string provider) => $"jwt_payload_{provider}";
+    public static string FormatPayloadKey(string provider) => $"jwt_payload_{provider}";
 
     /// <summary>Returns the names of the providers that the intentions require, in order of first use.</summary>
     public static List<string> NamedBy(IReadOnlyList<Intention> intentions) =>
@@ -59,14 +59,14 @@ internal sealed record JwtProviders : Derived<KnownProviders>
             : [];
 
     /// <summary>The issuer of each provider by its name, for <see cref="RbacRules"/>.</summary>
-    public static Dictionary<string, string> IssuersOf(
+    public static Dictionary<string, string> MapIssuers(
         IEnumerable<(string Name, Authn.JwtProvider Provider)> providers
     ) => providers.ToDictionary(static it => it.Name, static it => it.Provider.Issuer, StringComparer.Ordinal);
 
     /// <summary>
     /// The filter that verifies the tokens of these providers. It rejects no request, because the RBAC filter decides.
     /// </summary>
-    public static HttpFilter FilterOf(IReadOnlyList<(string Name, Authn.JwtProvider Provider)> providers)
+    public static HttpFilter BuildFilter(IReadOnlyList<(string Name, Authn.JwtProvider Provider)> providers)
     {
         var each = providers
             .Select(static it => new Authn.JwtRequirement
@@ -116,10 +116,10 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         {
             try
             {
-                var provider = EnvoyRules.Checked(ProviderOf(entry));
+                var provider = EnvoyRules.Checked(BuildProvider(entry));
                 if (entry.JsonWebKeySet?.Remote is { } remote)
                 {
-                    clusters.Add(ClusterOf(entry.Name, remote));
+                    clusters.Add(BuildCluster(entry.Name, remote));
                 }
 
                 byName[entry.Name] = provider;
@@ -133,7 +133,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         return new KnownProviders(byName, clusters);
     }
 
-    private static Authn.JwtProvider ProviderOf(JwtProvider entry)
+    private static Authn.JwtProvider BuildProvider(JwtProvider entry)
     {
         var locations = entry.Locations ?? [];
         var headers = locations.Select(static it => it.Header).OfType<JwtHeader>().ToList();
@@ -150,21 +150,21 @@ internal sealed record JwtProviders : Derived<KnownProviders>
             FromCookies = { locations.Select(static it => it.Cookie?.Name).OfType<string>() },
             ForwardPayloadHeader = entry.Forwarding?.HeaderName ?? "",
             PadForwardPayloadHeader = entry.Forwarding?.PadForwardPayloadHeader == true,
-            PayloadInMetadata = PayloadKeyOf(entry.Name),
+            PayloadInMetadata = FormatPayloadKey(entry.Name),
         };
         if (entry.JsonWebKeySet?.Remote is { } remote)
         {
-            provider.RemoteJwks = RemoteOf(entry.Name, remote);
+            provider.RemoteJwks = BuildRemoteKeySet(entry.Name, remote);
         }
         else if (entry.JsonWebKeySet?.Local is { } local)
         {
-            provider.LocalJwks = LocalOf(local);
+            provider.LocalJwks = BuildLocalKeySet(local);
         }
 
         return provider;
     }
 
-    private static DataSource LocalOf(LocalKeySet local)
+    private static DataSource BuildLocalKeySet(LocalKeySet local)
     {
         if (local.Filename.Length > 0)
         {
@@ -179,13 +179,13 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         return Basics.Inline(Encoding.UTF8.GetString(Convert.FromBase64String(local.Jwks)));
     }
 
-    private static Authn.RemoteJwks RemoteOf(string name, RemoteKeySet remote) =>
+    private static Authn.RemoteJwks BuildRemoteKeySet(string name, RemoteKeySet remote) =>
         new()
         {
             HttpUri = new HttpUri
             {
                 Uri = remote.Uri,
-                Cluster = ClusterNameOf(name),
+                Cluster = FormatClusterName(name),
                 Timeout = GoDuration.FromMilliseconds(remote.RequestTimeoutMs).ToDuration(),
             },
             CacheDuration = remote.CacheDuration.IfPositive(),
@@ -205,7 +205,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
                 },
         };
 
-    private static Cluster ClusterOf(string name, RemoteKeySet remote)
+    private static Cluster BuildCluster(string name, RemoteKeySet remote)
     {
         if (!Uri.TryCreate(remote.Uri, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https"))
         {
@@ -213,7 +213,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         }
 
         var settings = remote.JwksCluster ?? KeySetCluster.Empty;
-        var cluster = Clusters.Static(ClusterNameOf(name), Basics.CreateAddress(uri.IdnHost, uri.Port));
+        var cluster = Clusters.Static(FormatClusterName(name), Basics.CreateAddress(uri.IdnHost, uri.Port));
         cluster.ConnectTimeout = settings.ConnectTimeout.IfPositive();
         cluster.Type = settings.DiscoveryType switch
         {
@@ -234,7 +234,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
                 MeshIdentity.CreateSocket(
                     new UpstreamTlsContext
                     {
-                        CommonTlsContext = new() { ValidationContext = TrustOf(settings.TlsCertificates) },
+                        CommonTlsContext = new() { ValidationContext = BuildTrust(settings.TlsCertificates) },
 
                         // RFC 6066, section 3, does not allow an IP address as a server name.
                         Sni = remote.UseSni && uri.HostNameType == UriHostNameType.Dns ? uri.IdnHost : "",
@@ -243,7 +243,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
             );
     }
 
-    private static CertificateValidationContext TrustOf(KeySetTrust? trust) =>
+    private static CertificateValidationContext BuildTrust(KeySetTrust? trust) =>
         new()
         {
             CaCertificateProviderInstance = trust?.CACertificateProviderInstance is { } instance
@@ -259,5 +259,5 @@ internal sealed record JwtProviders : Derived<KnownProviders>
             },
         };
 
-    private static string ClusterNameOf(string provider) => $"jwks_cluster_{provider}";
+    private static string FormatClusterName(string provider) => $"jwks_cluster_{provider}";
 }

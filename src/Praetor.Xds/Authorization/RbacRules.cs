@@ -42,14 +42,14 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
 
     /// <param name="intentions">The intentions in order of precedence.</param>
     /// <param name="callers">Creates the principals that match the sources of the intentions.</param>
-    public RBAC Of(IReadOnlyList<Intention> intentions, CallerPatterns callers)
+    public RBAC Build(IReadOnlyList<Intention> intentions, CallerPatterns callers)
     {
         var rules = new RBAC { Action = _allowsByDefault ? RBAC.Types.Action.Deny : RBAC.Types.Action.Allow };
         var wholly = new Policy { Permissions = { new Permission { Any = true } } };
         var count = 0;
         foreach (var (intention, excluded) in Deciding(intentions, callers))
         {
-            var (whole, partial) = Translate(intention, CallerOf(intention, excluded, callers));
+            var (whole, partial) = Translate(intention, BuildCaller(intention, excluded, callers));
             if (whole is not null)
             {
                 wholly.Principals.Add(whole);
@@ -80,9 +80,9 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     {
         var named = new Dictionary<string, Stack<Intention>>(StringComparer.Ordinal);
         var covered = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var intention in intentions.DistinctBy(it => (callers.OriginOf(it), it.SourceName)))
+        foreach (var intention in intentions.DistinctBy(it => (callers.BuildOriginPattern(it), it.SourceName)))
         {
-            if (callers.OriginOf(intention) is not { } origin || covered.Contains(origin))
+            if (callers.BuildOriginPattern(intention) is not { } origin || covered.Contains(origin))
             {
                 continue;
             }
@@ -106,7 +106,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     /// service can make the gateway pass its connection through, and a local service can call the gateway. A deny rule
     /// therefore covers both paths.
     /// </summary>
-    private Principal CallerOf(Intention intention, Intention[] excluded, CallerPatterns callers)
+    private Principal BuildCaller(Intention intention, Intention[] excluded, CallerPatterns callers)
     {
         var direct = All([
             callers.ByCertificate(intention),
@@ -140,7 +140,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     {
         Principal[] tokens =
         [
-            .. requirements.Select(it => RequirementOf<Principal>(it, PrincipalOf, Some)).OfType<Principal>(),
+            .. requirements.Select(it => BuildRequirement<Principal>(it, BuildPrincipal, Some)).OfType<Principal>(),
         ];
         var policy = new Policy { Permissions = { new Permission { Any = true } }, Principals = { All(tokens) } };
         return new RBAC { Action = RBAC.Types.Action.Allow, Policies = { ["consul-jwt"] = policy } };
@@ -165,8 +165,8 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
                 throw new RenderException("permissions and JWT requirements need an HTTP protocol");
             }
 
-            var token = RequirementOf<Principal>(intention.Jwt, PrincipalOf, Some);
-            var exceptions = hasPermissions ? PermissionsOf(intention.Permissions ?? []) : [];
+            var token = BuildRequirement<Principal>(intention.Jwt, BuildPrincipal, Some);
+            var exceptions = hasPermissions ? BuildPermissions(intention.Permissions ?? []) : [];
             var principal = _allowsByDefault || token is null ? caller : All([caller, token]);
             var perRequest =
                 exceptions.Count == 0 ? null : new Policy { Permissions = { exceptions }, Principals = { principal } };
@@ -195,14 +195,14 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     private (Principal?, Policy?) Denied(Principal caller) => (_allowsByDefault ? caller : null, null);
 
     /// <summary>Matches the requests that do not get the default action.</summary>
-    private List<Permission> PermissionsOf(IReadOnlyList<PermissionRule> rules)
+    private List<Permission> BuildPermissions(IReadOnlyList<PermissionRule> rules)
     {
         var (exceptions, earlier, earlierBytes) = (new List<Permission>(), new List<Permission>(), 0L);
         foreach (var rule in rules)
         {
             _budget.ThrowIfUsedUp();
-            var match = EnvoyRules.Checked(MatchOf(rule.Http ?? HttpPermissionMatch.Empty));
-            var token = rule.Action == Allow ? RequirementOf<Permission>(rule.Jwt, PermissionOf, Some) : null;
+            var match = EnvoyRules.Checked(BuildMatch(rule.Http ?? HttpPermissionMatch.Empty));
+            var token = rule.Action == Allow ? BuildRequirement<Permission>(rule.Jwt, BuildPermission, Some) : null;
             earlierBytes += match.CalculateSize() + 4;
             if ((rule.Action == Allow) != _allowsByDefault || token is not null)
             {
@@ -219,7 +219,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
         return exceptions;
     }
 
-    private Permission MatchOf(HttpPermissionMatch http)
+    private Permission BuildMatch(HttpPermissionMatch http)
     {
         StringMatcher? path = http switch
         {
@@ -229,7 +229,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
             _ => null,
         };
         var headers = Matchers
-            .HeadersOf(http.Header, http.Methods, _budget)
+            .BuildHeaders(http.Header, http.Methods, _budget)
             .Select(static it => new Permission { Header = it });
         return All([
             .. path is null ? headers : headers.Prepend(new Permission { UrlPath = new PathMatcher { Path = path } }),
@@ -240,7 +240,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     /// Returns the condition that a request has a verified token from one of the providers, or null if no token is
     /// required.
     /// </summary>
-    private T? RequirementOf<T>(
+    private T? BuildRequirement<T>(
         JwtRequirement? jwt,
         Func<MetadataMatcher, MetadataMatcher[], T> ofProvider,
         Func<T[], T> some
@@ -255,7 +255,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
         return some([
             .. providers.Select(provider =>
                 ofProvider(
-                    ClaimOf(
+                    BuildClaim(
                         provider,
                         ["iss"],
                         issuers?.GetValueOrDefault(provider.Name)
@@ -263,20 +263,20 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
                                 $"there is no usable jwt-provider {GoQuote.Quote(provider.Name)}"
                             )
                     ),
-                    [.. (provider.VerifyClaims ?? []).Select(claim => ClaimOf(provider, claim.Path ?? [], claim.Value))]
+                    [.. (provider.VerifyClaims ?? []).Select(claim => BuildClaim(provider, claim.Path ?? [], claim.Value))]
                 )
             ),
         ]);
     }
 
-    private MetadataMatcher ClaimOf(RequiredJwtProvider provider, IReadOnlyList<string> path, string value)
+    private MetadataMatcher BuildClaim(RequiredJwtProvider provider, IReadOnlyList<string> path, string value)
     {
         var claim = new MetadataMatcher
         {
             Filter = JwtProviders.FilterName,
             Path =
             {
-                path.Prepend(JwtProviders.PayloadKeyOf(provider.Name))
+                path.Prepend(JwtProviders.FormatPayloadKey(provider.Name))
                     .Select(static key => new MetadataMatcher.Types.PathSegment { Key = key }),
             },
             Value = new ValueMatcher { StringMatch = new StringMatcher { Exact = value } },
@@ -285,7 +285,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
         return EnvoyRules.Checked(claim);
     }
 
-    private static Principal PrincipalOf(MetadataMatcher issuer, MetadataMatcher[] claims) =>
+    private static Principal BuildPrincipal(MetadataMatcher issuer, MetadataMatcher[] claims) =>
         claims.Length == 0
             ? new Principal { Metadata = issuer }
             : All([
@@ -293,7 +293,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
                 All([.. claims.Select(static it => new Principal { Metadata = it })]),
             ]);
 
-    private static Permission PermissionOf(MetadataMatcher issuer, MetadataMatcher[] claims) =>
+    private static Permission BuildPermission(MetadataMatcher issuer, MetadataMatcher[] claims) =>
         All([
             new Permission { Metadata = issuer },
             All([.. claims.Select(static it => new Permission { Metadata = it })]),

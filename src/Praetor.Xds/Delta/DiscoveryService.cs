@@ -29,7 +29,7 @@ internal sealed class DiscoveryService(XdsServer server)
     )
     {
         using var stream = new ProxyStream(server, context.Token());
-        var responses = new SlicedReplies<DeltaResponse>(responseStream, context, ResponsePieces.Of);
+        var responses = new SlicedReplies<DeltaResponse>(responseStream, context, ResponsePieces.Split);
         await stream.RunAsync(requestStream, responses, context.CancellationToken);
     }
 }

@@ -244,7 +244,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             .. _session.Rejections.Select(static it => $"the proxy has rejected its {it.Type.Plural()}: {it.Reason}"),
         ];
         var notes = rejections.Count > 0 ? [.. rejections, .. proxy.Notes] : proxy.Notes;
-        Publish(proxy, StateOf(isWaiting, isRejecting: rejections.Count > 0), notes);
+        Publish(proxy, DetermineState(isWaiting, isRejecting: rejections.Count > 0), notes);
 
         if (isWaiting != _waitsSince.HasValue)
         {
@@ -266,7 +266,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         }
     }
 
-    private string StateOf(bool isWaiting, bool isRejecting)
+    private string DetermineState(bool isWaiting, bool isRejecting)
     {
         if (isWaiting)
         {

@@ -21,11 +21,11 @@ internal static class ReconnectRequest
     /// <summary>
     /// Estimates the bytes that a name adds. It appears in the subscriptions, and with a hash in the initial versions.
     /// </summary>
-    public static long LengthOf(string name) => (2L * Encoding.UTF8.GetByteCount(name)) + 80;
+    public static long EstimateLength(string name) => (2L * Encoding.UTF8.GetByteCount(name)) + 80;
 
     /// <summary>
     /// The minimum charge of a resource against its proxy's size limit, so that the names of one configuration fill at
     /// most two thirds of a request.
     /// </summary>
-    public static long ChargeFor(string name) => 24 * LengthOf(name);
+    public static long ChargeFor(string name) => 24 * EstimateLength(name);
 }

@@ -9,18 +9,18 @@ namespace Praetor.Xds.Delta;
 /// </summary>
 internal static class ResponsePieces
 {
-    public static IEnumerable<ReadOnlyMemory<byte>> Of(DeltaResponse response)
+    public static IEnumerable<ReadOnlyMemory<byte>> Split(DeltaResponse response)
     {
         foreach (var resource in response.Resources)
         {
             var packed = resource.Resource;
-            yield return HeadOf(DeltaResponse.ResourcesFieldNumber, resource.CalculateSize());
+            yield return EncodeHead(DeltaResponse.ResourcesFieldNumber, resource.CalculateSize());
             yield return new VersionedResource { Version = resource.Version, Name = resource.Name }.ToByteArray();
-            yield return HeadOf(VersionedResource.ResourceFieldNumber, packed.CalculateSize());
+            yield return EncodeHead(VersionedResource.ResourceFieldNumber, packed.CalculateSize());
             yield return new Packed { TypeUrl = packed.TypeUrl }.ToByteArray();
             if (!packed.Value.IsEmpty)
             {
-                yield return HeadOf(Packed.ValueFieldNumber, packed.Value.Length);
+                yield return EncodeHead(Packed.ValueFieldNumber, packed.Value.Length);
                 yield return packed.Value.Memory;
             }
         }
@@ -39,7 +39,7 @@ internal static class ResponsePieces
     }
 
     /// <summary>The tag and length of a field whose bytes follow.</summary>
-    private static byte[] HeadOf(int field, int length)
+    private static byte[] EncodeHead(int field, int length)
     {
         var head = new byte[CodedOutputStream.ComputeTagSize(field) + CodedOutputStream.ComputeLengthSize(length)];
         using var output = new CodedOutputStream(head);

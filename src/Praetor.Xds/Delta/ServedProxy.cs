@@ -178,7 +178,7 @@ internal sealed class ServedProxy : IDisposable
         _certificate = resources.Certificate;
         if (resources.Leaf is { } leaf && leaf.CertPEM != _acknowledged.Leaf.CertPEM)
         {
-            _acknowledged = (leaf, _server.SigningKeyOf(leaf));
+            _acknowledged = (leaf, _server.ReadSigningKey(leaf));
         }
     }
 
@@ -212,7 +212,7 @@ internal sealed class ServedProxy : IDisposable
         if (_isRegistered && _node.Length == 0 && _reader is { } reader && _registration is { } registration)
         {
             var kept = _server.Graph.Follow(
-                ResourcesOf(registration),
+                CreateResourcesKey(registration),
                 reader.Secret,
                 reader.Permissions,
                 static () => { }
@@ -248,7 +248,7 @@ internal sealed class ServedProxy : IDisposable
         using var oldOverdue = _overdue;
         (_registration, _reader, _overdue, _wasComplete) = (registration, reader, null, false);
         _described = (registration.Identity, registration.Service.Kind);
-        _resources = _server.Graph.Follow(ResourcesOf(registration), reader.Secret, reader.Permissions, _wake);
+        _resources = _server.Graph.Follow(CreateResourcesKey(registration), reader.Secret, reader.Permissions, _wake);
 
         // Read before the old resources are released, so that the queries that both need keep running.
         _resources.Read();
@@ -264,7 +264,7 @@ internal sealed class ServedProxy : IDisposable
         if (isOverdue && _reader is { } reader && _registration is { } proxy)
         {
             _overdue ??= _server.Graph.Follow(
-                ResourcesOf(proxy) with
+                CreateResourcesKey(proxy) with
                 {
                     IsOverdue = true,
                 },
@@ -280,7 +280,7 @@ internal sealed class ServedProxy : IDisposable
         return null;
     }
 
-    private ProxyResources ResourcesOf(ProxyRegistration registration) =>
+    private ProxyResources CreateResourcesKey(ProxyRegistration registration) =>
         new(registration) { EnvoyVersion = _envoyVersion };
 
     private void Admit(ProxyRegistration registration)

@@ -211,12 +211,12 @@ internal sealed class Subscription
     private void SetVersion(string name, string? version)
     {
         Bytes -= _versions.Remove(name, out var old) ? EstimateBytes(name) + EstimateBytes(old) : 0;
-        ReconnectLength -= old is null ? 0 : ReconnectRequest.LengthOf(name);
+        ReconnectLength -= old is null ? 0 : ReconnectRequest.EstimateLength(name);
         if (version is not null)
         {
             _versions[name] = version;
             Bytes += EstimateBytes(name) + EstimateBytes(version);
-            ReconnectLength += ReconnectRequest.LengthOf(name);
+            ReconnectLength += ReconnectRequest.EstimateLength(name);
         }
     }
 

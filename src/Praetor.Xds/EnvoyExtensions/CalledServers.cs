@@ -26,11 +26,11 @@ internal static class CalledServers
         {
             EnvoyGrpc = new()
             {
-                ClusterName = ClusterOf(draft, target, localName, "grpc"),
+                ClusterName = ResolveCluster(draft, target, localName, "grpc"),
                 Authority = service.Authority,
             },
-            Timeout = TimeoutOf(target),
-            InitialMetadata = { HeadersOf(service.InitialMetadata) },
+            Timeout = ParseTimeout(target),
+            InitialMetadata = { ToHeaders(service.InitialMetadata) },
         };
     }
 
@@ -39,20 +39,20 @@ internal static class CalledServers
     /// <param name="localName">The name for the added cluster.</param>
     public static HttpUri Http(ResourceDraft draft, ExtensionTarget target, string localName)
     {
-        var cluster = ClusterOf(draft, target, localName, "http");
+        var cluster = ResolveCluster(draft, target, localName, "http");
         return new HttpUri
         {
             Uri = target.Uri.Length > 0 ? target.Uri : cluster,
             Cluster = cluster,
-            Timeout = TimeoutOf(target) ?? HttpTimeoutDefault.ToDuration(),
+            Timeout = ParseTimeout(target) ?? HttpTimeoutDefault.ToDuration(),
         };
     }
 
-    public static IEnumerable<Header> HeadersOf(IReadOnlyList<HeaderArgument>? headers) =>
+    public static IEnumerable<Header> ToHeaders(IReadOnlyList<HeaderArgument>? headers) =>
         (headers ?? []).Select(static it => new Header { Key = it.Key, Value = it.Value });
 
     /// <summary>Converts the retry settings. If none is set, returns null to select Envoy's default.</summary>
-    public static RetryPolicy? RetriesOf(ExtensionRetries retries) =>
+    public static RetryPolicy? BuildRetries(ExtensionRetries retries) =>
         retries is { NumRetries: <= 0, RetryBackOff: { BaseInterval: null, MaxInterval: null } }
             ? null
             : new RetryPolicy
@@ -68,15 +68,15 @@ internal static class CalledServers
                     },
             };
 
-    private static Duration? TimeoutOf(ExtensionTarget target) =>
+    private static Duration? ParseTimeout(ExtensionTarget target) =>
         GoDuration.TryParse(target.Timeout, out var timeout, out _) ? timeout.IfPositive() : null;
 
-    private static string ClusterOf(ResourceDraft draft, ExtensionTarget target, string localName, string protocol)
+    private static string ResolveCluster(ResourceDraft draft, ExtensionTarget target, string localName, string protocol)
     {
         var clusters = draft.Before[ResourceType.Cluster];
         if (target.Service.Name.Length > 0 || target.Address() is not var (host, port))
         {
-            return UpstreamClusterOf(clusters.Values, target.Service.Name);
+            return FindUpstreamCluster(clusters.Values, target.Service.Name);
         }
 
         // Choose an unused name, because an earlier extension of the same kind may call another address.
@@ -106,7 +106,7 @@ internal static class CalledServers
     /// Prefers the service's own cluster, and otherwise takes the first cluster that its discovery chain leads to. Both
     /// use mTLS and verify the identity.
     /// </summary>
-    private static string UpstreamClusterOf(IEnumerable<XdsResource> clusters, string service) =>
+    private static string FindUpstreamCluster(IEnumerable<XdsResource> clusters, string service) =>
         clusters
             .Where(it =>
                 it.TrafficKey is { Target.Length: > 0 } traffic

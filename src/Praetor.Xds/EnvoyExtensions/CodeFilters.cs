@@ -37,7 +37,7 @@ internal static class CodeFilters
                         draft,
                         "envoy.filters.http.wasm",
                         FilterPlace.Empty,
-                        () => new HttpWasm { Config = PluginOf(draft, wasm.PluginConfig) }
+                        () => new HttpWasm { Config = BuildPlugin(draft, wasm.PluginConfig) }
                     ),
                 }
                 : new(draft)
@@ -46,20 +46,20 @@ internal static class CodeFilters
                         draft,
                         "envoy.filters.network.wasm",
                         FilterPlace.Empty,
-                        () => new NetworkWasm { Config = PluginOf(draft, wasm.PluginConfig) }
+                        () => new NetworkWasm { Config = BuildPlugin(draft, wasm.PluginConfig) }
                     ),
                 };
         change.Apply(wasm.ListenerType);
     }
 
-    private static PluginConfig PluginOf(ResourceDraft draft, WasmPlugin plugin)
+    private static PluginConfig BuildPlugin(ResourceDraft draft, WasmPlugin plugin)
     {
         var config = new PluginConfig
         {
             Name = plugin.Name,
             RootId = plugin.RootID,
-            VmConfig = MachineOf(draft, plugin.VmConfig),
-            Configuration = TextOf(plugin.Configuration),
+            VmConfig = BuildVmConfig(draft, plugin.VmConfig),
+            Configuration = PackText(plugin.Configuration),
             FailOpen = draft.FailsOpen,
         };
         var allowed = plugin.CapabilityRestrictionConfiguration.AllowedCapabilities?.Keys ?? [];
@@ -71,14 +71,14 @@ internal static class CodeFilters
         return config;
     }
 
-    private static VmConfig MachineOf(ResourceDraft draft, WasmMachine machine)
+    private static VmConfig BuildVmConfig(ResourceDraft draft, WasmMachine machine)
     {
         var config = new VmConfig
         {
             VmId = machine.VmID,
             Runtime = $"envoy.wasm.runtime.{(machine.Runtime.Length > 0 ? machine.Runtime : "v8")}",
-            Code = CodeOf(draft, machine.Code),
-            Configuration = TextOf(machine.Configuration),
+            Code = BuildCode(draft, machine.Code),
+            Configuration = PackText(machine.Configuration),
         };
         if (machine.EnvironmentVariables.HostEnvKeys is { Count: > 0 } keys)
         {
@@ -94,7 +94,7 @@ internal static class CodeFilters
         return config;
     }
 
-    private static AsyncDataSource CodeOf(ResourceDraft draft, WasmCode code) =>
+    private static AsyncDataSource BuildCode(ResourceDraft draft, WasmCode code) =>
         code.Local.Filename.Length > 0
             ? new() { Local = new DataSource { Filename = code.Local.Filename } }
             : new()
@@ -103,9 +103,9 @@ internal static class CodeFilters
                 {
                     HttpUri = CalledServers.Http(draft, code.Remote.HttpUri, localName: ""),
                     Sha256 = code.Remote.Sha256,
-                    RetryPolicy = CalledServers.RetriesOf(code.Remote.RetryPolicy),
+                    RetryPolicy = CalledServers.BuildRetries(code.Remote.RetryPolicy),
                 },
             };
 
-    private static Any? TextOf(string text) => text.Length > 0 ? Any.Pack(new StringValue { Value = text }) : null;
+    private static Any? PackText(string text) => text.Length > 0 ? Any.Pack(new StringValue { Value = text }) : null;
 }

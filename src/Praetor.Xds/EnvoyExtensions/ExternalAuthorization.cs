@@ -55,11 +55,11 @@ internal static class ExternalAuthorization
     private static HttpExtAuthz ForRequests(ResourceDraft draft, ExtAuthzConfig config, GrpcService? grpc)
     {
         HttpExtAuthz filter = config.HttpService is { } http
-            ? new() { HttpService = ServiceOf(draft, http) }
+            ? new() { HttpService = BuildService(draft, http) }
             : new() { GrpcService = grpc };
         filter.TransportApiVersion = ApiVersion.V3;
         filter.FailureModeAllow = draft.FailsOpen;
-        filter.StatPrefix = StatPrefixOf(config);
+        filter.StatPrefix = ChooseStatPrefix(config);
         filter.IncludePeerCertificate = config.IncludePeerCertificate == true;
         filter.BootstrapMetadataLabelsKey = config.BootstrapMetadataLabelsKey;
         filter.ClearRouteCache = config.ClearRouteCache == true;
@@ -82,15 +82,15 @@ internal static class ExternalAuthorization
             GrpcService = grpc ?? throw new RenderException("only a GrpcService can authorize a service without HTTP"),
             TransportApiVersion = ApiVersion.V3,
             FailureModeAllow = draft.FailsOpen,
-            StatPrefix = StatPrefixOf(config),
+            StatPrefix = ChooseStatPrefix(config),
             IncludePeerCertificate = config.IncludePeerCertificate == true,
             BootstrapMetadataLabelsKey = config.BootstrapMetadataLabelsKey,
         };
 
-    private static string StatPrefixOf(ExtAuthzConfig config) =>
+    private static string ChooseStatPrefix(ExtAuthzConfig config) =>
         config.StatPrefix.Length > 0 ? config.StatPrefix : "response";
 
-    private static HttpService ServiceOf(ResourceDraft draft, ExtAuthzHttpService service) =>
+    private static HttpService BuildService(ResourceDraft draft, ExtAuthzHttpService service) =>
         new()
         {
             ServerUri = CalledServers.Http(draft, service.Target ?? ExtensionTarget.Empty, LocalCluster),
@@ -99,7 +99,7 @@ internal static class ExternalAuthorization
                 ? new AuthorizationRequest
                 {
                     AllowedHeaders = ToNameMatcher(draft, request.AllowedHeaders),
-                    HeadersToAdd = { CalledServers.HeadersOf(request.HeadersToAdd) },
+                    HeadersToAdd = { CalledServers.ToHeaders(request.HeadersToAdd) },
                 }
                 : null,
             AuthorizationResponse = service.AuthorizationResponse is { } response
@@ -115,9 +115,9 @@ internal static class ExternalAuthorization
         };
 
     private static ListStringMatcher? ToNameMatcher(ResourceDraft draft, IReadOnlyList<TextMatcher>? names) =>
-        names is { Count: > 0 } ? new() { Patterns = { names.Select(it => MatcherOf(it, draft.Budget)) } } : null;
+        names is { Count: > 0 } ? new() { Patterns = { names.Select(it => BuildMatcher(it, draft.Budget)) } } : null;
 
-    private static StringMatcher MatcherOf(TextMatcher name, RenderBudget budget)
+    private static StringMatcher BuildMatcher(TextMatcher name, RenderBudget budget)
     {
         StringMatcher matcher = name switch
         {

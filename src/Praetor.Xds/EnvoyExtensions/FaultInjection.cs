@@ -18,11 +18,11 @@ internal static class FaultInjection
                 draft,
                 "envoy.filters.http.fault",
                 FilterPlace.Empty,
-                () => FilterOf(arguments.Config)
+                () => BuildFilter(arguments.Config)
             ),
         }.Apply(arguments.ListenerType);
 
-    private static HTTPFault FilterOf(InjectedFaults faults) =>
+    private static HTTPFault BuildFilter(InjectedFaults faults) =>
         new()
         {
             Delay = faults.Delay is { } delay

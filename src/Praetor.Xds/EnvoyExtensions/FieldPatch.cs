@@ -27,10 +27,10 @@ internal static class FieldPatch
             var (message, names) = (resource, patch.Fields());
             foreach (var name in names[..^1])
             {
-                message = Inner(message, FieldOf(message, name), keeps: patch.Op == "add");
+                message = Inner(message, FindField(message, name), keeps: patch.Op == "add");
             }
 
-            var field = FieldOf(message, names[^1]);
+            var field = FindField(message, names[^1]);
             field.Accessor.Clear(message);
             if (patch.Op == "add")
             {
@@ -48,7 +48,7 @@ internal static class FieldPatch
     private static bool IsWrapper(FieldDescriptor field) =>
         field.FieldType == FieldType.Message && field.MessageType.File == WrappersReflection.Descriptor;
 
-    private static FieldDescriptor FieldOf(IMessage message, string name) =>
+    private static FieldDescriptor FindField(IMessage message, string name) =>
         message.Descriptor.FindFieldByName(name)
         ?? throw new RenderException($"no match for field {GoQuote.Quote(name)} in {message.Descriptor.FullName}");
 
@@ -81,7 +81,7 @@ internal static class FieldPatch
             var list = (IList)field.Accessor.GetValue(message);
             foreach (var item in items)
             {
-                list.Add(ScalarOf(field, item, budget));
+                list.Add(ToScalar(field, item, budget));
             }
         }
         else if (
@@ -94,12 +94,12 @@ internal static class FieldPatch
             foreach (var (name, member) in members.OrderBy(static it => it.Key, StringComparer.Ordinal))
             {
                 budget.Charge(BytesPerStep);
-                Set(inner, FieldOf(inner, name), member, budget);
+                Set(inner, FindField(inner, name), member, budget);
             }
         }
         else
         {
-            field.Accessor.SetValue(message, field.IsRepeated ? throw Unfit(field) : ScalarOf(field, value, budget));
+            field.Accessor.SetValue(message, field.IsRepeated ? throw Unfit(field) : ToScalar(field, value, budget));
         }
     }
 
@@ -107,11 +107,11 @@ internal static class FieldPatch
     /// Converts a value to the type of the field's accessor. Negative numbers are rejected, because no patchable field
     /// needs them.
     /// </summary>
-    private static object ScalarOf(FieldDescriptor field, object? value, RenderBudget budget)
+    private static object ToScalar(FieldDescriptor field, object? value, RenderBudget budget)
     {
         budget.Charge(BytesPerStep + ((value as string)?.Length ?? 0));
         var type = IsWrapper(field) ? field.MessageType.Fields[1].FieldType : field.FieldType;
-        var number = value is not null && FreeSettings.NumberOf(value) is >= 0 and var found ? found : (decimal?)null;
+        var number = value is not null && FreeSettings.ToNumber(value) is >= 0 and var found ? found : (decimal?)null;
         var whole = number is { } it && it == decimal.Truncate(it) ? number : null;
         object? scalar = (type, value) switch
         {

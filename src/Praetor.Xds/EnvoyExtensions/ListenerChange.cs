@@ -30,9 +30,9 @@ internal sealed class ListenerChange(ResourceDraft draft)
         var filter = new Lazy<HttpFilter>(() => ListenerStyle.CreateHttpFilter(name, config()));
         return manager =>
         {
-            foreach (var filters in ListenerStyle.FilterListsOf(manager))
+            foreach (var filters in ListenerStyle.ListFilterLists(manager))
             {
-                Insert(draft, filters, filter.Value, IndexOf([.. filters.Select(static it => it.Name)], place));
+                Insert(draft, filters, filter.Value, ChoosePosition([.. filters.Select(static it => it.Name)], place));
             }
         };
     }
@@ -47,7 +47,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
     {
         var filter = new Lazy<Filter>(() => ListenerStyle.CreateFilter(name, config()));
         return chain =>
-            Insert(draft, chain.Filters, filter.Value, IndexOf([.. chain.Filters.Select(static it => it.Name)], place));
+            Insert(draft, chain.Filters, filter.Value, ChoosePosition([.. chain.Filters.Select(static it => it.Name)], place));
     }
 
     /// <summary>Changes the sidecar's listeners for one direction. An empty direction means <c>inbound</c>.</summary>
@@ -77,7 +77,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
     private void Change(Listener listener, bool isPublic)
     {
         var chains = ListenerStyle
-            .ChainsOf(listener)
+            .ListChains(listener)
             .Select(static it => (Chain: it, Manager: ListenerStyle.ManagerIn(it)))
             .ToList();
         var hasHttp = chains.Exists(static it => it.Manager is not null);
@@ -108,7 +108,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
     /// Chooses the position of a new filter. It must precede the terminal filter. It must also follow the intentions,
     /// because a service that the filter calls could otherwise respond to a client that the intentions deny.
     /// </summary>
-    private static int IndexOf(List<string> names, FilterPlace place)
+    private static int ChoosePosition(List<string> names, FilterPlace place)
     {
         var (first, last) = (names.IndexOf(place.FilterName), names.LastIndexOf(place.FilterName));
         var wanted = place switch

@@ -17,7 +17,7 @@ internal static class OtelLog
     public static void Add(ResourceDraft draft, OtelLogArguments arguments)
     {
         var direction = arguments.ListenerType.Length > 0 ? arguments.ListenerType : TrafficKey.Inbound.Direction;
-        var log = new Lazy<AccessLog>(() => LogOf(draft, arguments.Config, direction));
+        var log = new Lazy<AccessLog>(() => BuildLog(draft, arguments.Config, direction));
         new ListenerChange(draft)
         {
             Http = manager => manager.AccessLog.Add(Charged()),
@@ -41,7 +41,7 @@ internal static class OtelLog
         }
     }
 
-    private static AccessLog LogOf(ResourceDraft draft, OtelLogConfig config, string direction) =>
+    private static AccessLog BuildLog(ResourceDraft draft, OtelLogConfig config, string direction) =>
         new()
         {
             Name = "envoy.access_loggers.open_telemetry",
@@ -56,16 +56,16 @@ internal static class OtelLog
                         BufferFlushInterval = config.BufferFlushInterval.IfPositive(),
                         BufferSizeBytes = config.BufferSizeBytes,
                         FilterStateObjectsToLog = { config.FilterStateObjectsToLog ?? [] },
-                        GrpcStreamRetryPolicy = CalledServers.RetriesOf(config.RetryPolicy),
+                        GrpcStreamRetryPolicy = CalledServers.BuildRetries(config.RetryPolicy),
                     },
                     Body = config.Body.Length > 0 ? new AnyValue { StringValue = config.Body } : null,
-                    Attributes = ListOf(config.Attributes),
-                    ResourceAttributes = ListOf(config.ResourceAttributes),
+                    Attributes = BuildAttributes(config.Attributes),
+                    ResourceAttributes = BuildAttributes(config.ResourceAttributes),
                 }
             ),
         };
 
-    private static KeyValueList? ListOf(IReadOnlyDictionary<string, string>? attributes) =>
+    private static KeyValueList? BuildAttributes(IReadOnlyDictionary<string, string>? attributes) =>
         attributes is not { Count: > 0 }
             ? null
             : new KeyValueList

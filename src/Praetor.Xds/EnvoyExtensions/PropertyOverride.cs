@@ -54,7 +54,7 @@ internal sealed class PropertyOverride
     {
         foreach (var resource in _draft.Before[type].Values)
         {
-            if (PatchesOf(typeName, resource) is { Count: > 0 } patches)
+            if (SelectPatches(typeName, resource) is { Count: > 0 } patches)
             {
                 _draft.Change<T>(resource, value => FieldPatch.Apply(value, patches, _draft.Budget));
             }
@@ -71,7 +71,7 @@ internal sealed class PropertyOverride
         if (
             (earlier?.Plain ?? assignment) is not LoadAssignment plain
             || !_draft.Before[ResourceType.Cluster].TryGetValue(plain.Cluster, out var cluster)
-            || PatchesOf(AssignmentType, cluster) is not { Count: > 0 } own
+            || SelectPatches(AssignmentType, cluster) is not { Count: > 0 } own
         )
         {
             return assignment;
@@ -88,7 +88,7 @@ internal sealed class PropertyOverride
     /// Returns the patches that select a resource. A cluster counts as its target service if that service is also an
     /// upstream. Otherwise the cluster counts as the upstream that leads to it.
     /// </summary>
-    private List<ResourcePatch> PatchesOf(string typeName, XdsResource resource)
+    private List<ResourcePatch> SelectPatches(string typeName, XdsResource resource)
     {
         if (resource.TrafficKey is not { } traffic)
         {

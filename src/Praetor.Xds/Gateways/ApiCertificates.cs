@@ -55,8 +55,8 @@ internal sealed class ApiCertificates(
         return named switch
         {
             [] => [],
-            [var only] => [(only.Name, ChainOf(inline is [{ } entry] ? CreateContext(entry) : CreateContext(files)))],
-            _ => [.. ByName(inline), ("default", ChainOf(files.Count > 0 ? CreateContext(files) : ContextOfLeaf()))],
+            [var only] => [(only.Name, BuildChain(inline is [{ } entry] ? CreateContext(entry) : CreateContext(files)))],
+            _ => [.. ByName(inline), ("default", BuildChain(files.Count > 0 ? CreateContext(files) : ContextOfLeaf()))],
         };
     }
 
@@ -76,7 +76,7 @@ internal sealed class ApiCertificates(
                 continue;
             }
 
-            var chain = ChainOf(CreateContext(certificate));
+            var chain = BuildChain(CreateContext(certificate));
             chain.FilterChainMatch = new FilterChainMatch { ServerNames = { names } };
             yield return (certificate.Name, chain);
         }
@@ -89,7 +89,7 @@ internal sealed class ApiCertificates(
         return new()
         {
             TlsParams = Parameters(),
-            TlsCertificates = { MeshIdentity.InlineOf((certificate.Certificate, certificate.PrivateKey)) },
+            TlsCertificates = { MeshIdentity.BuildInlineCertificate((certificate.Certificate, certificate.PrivateKey)) },
         };
     }
 
@@ -103,7 +103,7 @@ internal sealed class ApiCertificates(
         foreach (var it in certificates.OfType<FileSystemCertificate>())
         {
             frontend.Resources.Add(
-                new Secret { Name = it.Name, TlsCertificate = MeshIdentity.FilesOf((it.Certificate, it.PrivateKey)) }
+                new Secret { Name = it.Name, TlsCertificate = MeshIdentity.BuildFileCertificate((it.Certificate, it.PrivateKey)) }
             );
             common.TlsCertificateSdsSecretConfigs.Add(
                 new SdsSecretConfig
@@ -118,12 +118,12 @@ internal sealed class ApiCertificates(
     }
 
     private CommonTlsContext ContextOfLeaf() =>
-        MeshIdentity.Find(context, frontend.Gateway.Name)?.ContextOf(Parameters())
+        MeshIdentity.Find(context, frontend.Gateway.Name)?.BuildContext(Parameters())
         ?? throw new RenderException("the gateway has no leaf certificate");
 
     private TlsParameters Parameters() =>
-        MeshIdentity.ParametersOf(_settings.MinVersion, _settings.MaxVersion, _settings.CipherSuites);
+        MeshIdentity.BuildParameters(_settings.MinVersion, _settings.MaxVersion, _settings.CipherSuites);
 
-    private FilterChain ChainOf(CommonTlsContext common) =>
+    private FilterChain BuildChain(CommonTlsContext common) =>
         new() { TransportSocket = MeshIdentity.Accepting(common, listeners[0].Protocol, requiresCertificate: false) };
 }

@@ -14,28 +14,28 @@ internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListe
 /// </summary>
 internal sealed record ApiPort(List<ApiGatewayListener> Listeners, List<string> TcpRoutes, List<BoundRoute> HttpRoutes)
 {
-    public static List<ApiPort> AllOf(RenderContext context, string gateway)
+    public static List<ApiPort> ReadAll(RenderContext context, string gateway)
     {
         var entry = EntriesQuery.One<ApiGateway>(context, ConfigEntryKinds.ApiGateway, gateway);
         var bound = EntriesQuery.One<BoundApiGateway>(context, ConfigEntryKinds.BoundApiGateway, gateway);
         var byName = (bound?.Listeners ?? []).ToLookup(static it => it.Name, StringComparer.Ordinal);
-        return [.. (entry?.Listeners ?? []).GroupBy(static it => it.Port).Select(it => Of(context, [.. it], byName))];
+        return [.. (entry?.Listeners ?? []).GroupBy(static it => it.Port).Select(it => Read(context, [.. it], byName))];
     }
 
-    private static ApiPort Of(
+    private static ApiPort Read(
         RenderContext context,
         List<ApiGatewayListener> listeners,
         ILookup<string, BoundListener> bound
     )
     {
         var http =
-            from named in RoutesOf(ConfigEntryKinds.HttpRoute)
+            from named in ListRoutes(ConfigEntryKinds.HttpRoute)
             let route = EntriesQuery.One<HttpRoute>(context, ConfigEntryKinds.HttpRoute, named.Key)
             where route is not null
             select new BoundRoute(route, [.. named]);
-        return new(listeners, [.. RoutesOf(ConfigEntryKinds.TcpRoute).Select(static it => it.Key)], [.. http]);
+        return new(listeners, [.. ListRoutes(ConfigEntryKinds.TcpRoute).Select(static it => it.Key)], [.. http]);
 
-        IEnumerable<IGrouping<string, ApiGatewayListener>> RoutesOf(string kind) =>
+        IEnumerable<IGrouping<string, ApiGatewayListener>> ListRoutes(string kind) =>
             (
                 from listener in listeners
                 from route in bound[listener.Name].SelectMany(static it => it.Routes ?? [])

@@ -20,7 +20,7 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
 
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
-        var ports = ApiPort.AllOf(context, proxy.Identity);
+        var ports = ApiPort.ReadAll(context, proxy.Identity);
         var frontend = new Frontend(context, proxy);
         frontend.Resources.Add(context.Read(new JwtProviders())?.Clusters);
         var api = new ApiProxy(context, frontend);
@@ -49,7 +49,7 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
             names is [var name]
             && EntriesQuery.One<TcpRoute>(context, ConfigEntryKinds.TcpRoute, name)?.Services is [var service, ..]
             && frontend.Reach(service.Name) is { } backend
-            ? PortOf(
+            ? BuildPort(
                 service.Name,
                 listeners,
                 $"upstream.{backend.Chain.StatName()}",
@@ -61,7 +61,7 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
     private FrontPort? Http(List<ApiGatewayListener> listeners, List<BoundRoute> routes)
     {
         var policies = new JwtPolicies(context, routes);
-        var configuration = new ApiRoutes(context, frontend, policies).Of(routes, listeners[0].Port);
+        var configuration = new ApiRoutes(context, frontend, policies).Build(routes, listeners[0].Port);
         if (configuration.VirtualHosts.Count == 0 || MeshIdentity.FindMesh(context) is not { } mesh)
         {
             return null;
@@ -70,12 +70,12 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
         var filters = policies.Filters();
         var headersMax = listeners.Min(static it => it.MaxRequestHeadersKB);
         var protocol = listeners[0].Protocol;
-        return PortOf(protocol, listeners, $"ingress_upstream_{configuration.Name}", FilterOf) with
+        return BuildPort(protocol, listeners, $"ingress_upstream_{configuration.Name}", BuildFilter) with
         {
             Routes = [configuration],
         };
 
-        Filter FilterOf(string statPrefix)
+        Filter BuildFilter(string statPrefix)
         {
             var manager = _style.Http(context, statPrefix, protocol, filters);
             ListenerStyle.Normalize(manager, mesh);
@@ -90,7 +90,7 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
     /// The statistics prefix without TLS. With TLS, the prefix contains the certificate's name.
     /// </param>
     /// <param name="filterOf">Creates a chain's filter for a statistics prefix.</param>
-    private FrontPort PortOf(
+    private FrontPort BuildPort(
         string name,
         List<ApiGatewayListener> listeners,
         string plainPrefix,

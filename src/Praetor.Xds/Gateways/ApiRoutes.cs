@@ -26,11 +26,11 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         Path = new PathMatch { Match = "prefix", Value = "/" },
     };
 
-    public RouteConfiguration Of(IReadOnlyList<BoundRoute> routes, int port)
+    public RouteConfiguration Build(IReadOnlyList<BoundRoute> routes, int port)
     {
         var byHost =
             from route in routes
-            let made = RoutesOf(route)
+            let made = BuildRoutes(route)
             let bytes = made.Sum(static it => (long)it.Route.CalculateSize())
             from host in route.Entry.HostsAt(route.Listeners[0]).Distinct(NameCase.Comparer)
             group (Host: host, Listener: route.Listeners[0].Name, Routes: made, Bytes: bytes) by NameCase.Lower(host);
@@ -49,7 +49,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                     {
                         shared
                             .SelectMany(static it => it.Routes)
-                            .OrderByDescending(static it => RankOf(it.Match))
+                            .OrderByDescending(static it => Rank(it.Match))
                             .Select(static it => it.Route),
                     },
                 }
@@ -59,13 +59,13 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         // Use another name if the routes require a JWT. Envoy drains a replaced listener for minutes, and an old
         // listener without the RBAC filter must not get routes that rely on that filter.
         var name = string.Create(CultureInfo.InvariantCulture, $"{port}{(policies.HasAny ? "_jwt" : "")}");
-        return Frontend.RoutesOf(context, name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
+        return Frontend.BuildRoutes(context, name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
     }
 
-    private static (int Path, int Headers, int Query) RankOf(HttpRouteMatch match) =>
+    private static (int Path, int Headers, int Query) Rank(HttpRouteMatch match) =>
         (match.Path.Value.Length, match.Headers?.Count ?? 0, match.Query?.Count ?? 0);
 
-    private List<(HttpRouteMatch Match, Route Route)> RoutesOf(BoundRoute bound)
+    private List<(HttpRouteMatch Match, Route Route)> BuildRoutes(BoundRoute bound)
     {
         var routes = new List<(HttpRouteMatch, Route)>();
         var hosts = Math.Max(1L, bound.Entry.HostsAt(bound.Listeners[0]).Count());
@@ -75,13 +75,13 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 CultureInfo.InvariantCulture,
                 $"rule {index} of the http-route {GoQuote.Quote(bound.Entry.Name)}"
             );
-            var requirements = JwtPolicies.Of(bound, rule);
+            var requirements = JwtPolicies.Resolve(bound, rule);
             var served = context.Attempt(
                 $"{subject} responds with status 500",
                 () =>
                 {
-                    var budget = frontend.RouteBudgetOf((rule.Services ?? []).Select(static it => it.Name));
-                    var made = ApiRule.RouteOf(context, frontend, rule, subject, budget);
+                    var budget = frontend.GetOrAddRouteBudget((rule.Services ?? []).Select(static it => it.Name));
+                    var made = ApiRule.BuildRoute(context, frontend, rule, subject, budget);
                     budget.Charge(hosts * Math.Max(1, rule.Matches?.Count ?? 0) * made.CalculateSize());
                     policies.Guard(made, requirements);
                     return EnvoyRules.Checked(made);
@@ -91,13 +91,13 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
             {
                 var consequence =
                     requirements.Count > 0 ? "returns 500 for all requests that match no earlier route" : "is left out";
-                var condition = context.Attempt($"a match of {subject} {consequence}", () => ConditionOf(match));
+                var condition = context.Attempt($"a match of {subject} {consequence}", () => BuildCondition(match));
                 if (condition is not null || requirements.Count > 0)
                 {
                     var route =
                         (condition is null ? null : served?.Clone())
                         ?? new Route { DirectResponse = new() { Status = 500 } };
-                    route.Match = condition ?? ConditionOf(AllRequests);
+                    route.Match = condition ?? BuildCondition(AllRequests);
                     context.Budget.Charge(route.CalculateSize());
                     routes.Add((match, route));
                 }
@@ -107,7 +107,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         return routes;
     }
 
-    private RouteMatch ConditionOf(HttpRouteMatch match)
+    private RouteMatch BuildCondition(HttpRouteMatch match)
     {
         var http = new HttpRequestMatch
         {
@@ -136,7 +136,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 }),
             ],
         };
-        return EnvoyRules.Checked(ChainRoutes.MatchOf(http, context.Budget));
+        return EnvoyRules.Checked(ChainRoutes.BuildMatch(http, context.Budget));
 
         static string GetValue(NamedValueMatch condition, string kind) =>
             condition.Match == kind ? condition.Value : "";

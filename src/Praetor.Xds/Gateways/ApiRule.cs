@@ -26,7 +26,7 @@ internal static class ApiRule
     /// several services, only their header changes apply.
     /// </summary>
     /// <exception cref="RenderException">The gateway cannot reach one of the services.</exception>
-    public static Route RouteOf(
+    public static Route BuildRoute(
         RenderContext context,
         Frontend frontend,
         HttpRouteRule rule,
@@ -36,7 +36,7 @@ internal static class ApiRule
     {
         // Start the queries for all services before any of them can throw.
         var backends = (rule.Services ?? []).Select(it => (Service: it, Backend: frontend.Reach(it.Name))).ToList();
-        var steps = backends.ConvertAll(static it => StepOf(it.Service, it.Backend));
+        var steps = backends.ConvertAll(static it => BuildStep(it.Service, it.Backend));
         var own = steps is [var only] ? only.Service : HttpRouteService.Empty;
         if (
             steps.Count > 1
@@ -52,8 +52,8 @@ internal static class ApiRule
         var action = steps switch
         {
             [] => throw new RenderException("it has no service"),
-            [var step] => ChainRoutes.ActionOf(step.Chain, step.Node, budget),
-            _ => SplitOf(steps, budget),
+            [var step] => ChainRoutes.BuildAction(step.Chain, step.Node, budget),
+            _ => BuildSplit(steps, budget),
         };
         var retries = own.Filters.RetryFilter ?? rule.Filters.RetryFilter ?? RetryFilter.Empty;
         var timeouts = own.Filters.TimeoutFilter ?? rule.Filters.TimeoutFilter ?? TimeoutFilter.Empty;
@@ -69,13 +69,13 @@ internal static class ApiRule
             RequestHeaders = Joined([.. rule.Filters.Headers ?? [], .. own.Filters.Headers ?? []]),
             ResponseHeaders = Joined([.. rule.ResponseFilters.Headers ?? [], .. own.ResponseFilters.Headers ?? []]),
         };
-        return ChainRoutes.RouteOf(new RouteMatch { Prefix = "/" }, action, destination);
+        return ChainRoutes.BuildRoute(new RouteMatch { Prefix = "/" }, action, destination);
     }
 
     /// <summary>
     /// As in Consul, the service's router is skipped: its last route leads to the service's own splitter or resolver.
     /// </summary>
-    private static Step StepOf(HttpRouteService service, Backend? backend)
+    private static Step BuildStep(HttpRouteService service, Backend? backend)
     {
         var chain =
             backend?.Chain ?? throw new RenderException($"the service {GoQuote.Quote(service.Name)} cannot be reached");
@@ -87,7 +87,7 @@ internal static class ApiRule
     /// Splits requests across the rule's services. A service's own splitter is flattened in the same way as a nested
     /// splitter.
     /// </summary>
-    private static RouteAction SplitOf(List<Step> steps, RenderBudget budget)
+    private static RouteAction BuildSplit(List<Step> steps, RenderBudget budget)
     {
         var total = steps.Sum(static it => (long)Math.Max(it.Service.Weight, 1));
         var shares = new List<Share>();
@@ -98,14 +98,14 @@ internal static class ApiRule
                 Joined(service.Filters.Headers ?? []),
                 Joined(service.ResponseFilters.Headers ?? [])
             );
-            foreach (var inner in ChainRoutes.SharesOf(chain, node))
+            foreach (var inner in ChainRoutes.ListShares(chain, node))
             {
                 var both = new ServiceSplit
                 {
                     RequestHeaders = HeaderMerge.Merge((request, inner.Definition?.RequestHeaders)),
                     ResponseHeaders = HeaderMerge.Merge((inner.Definition?.ResponseHeaders, response)),
                 };
-                budget.Charge(BytesPerItem * (1L + CountOf(both.RequestHeaders) + CountOf(both.ResponseHeaders)));
+                budget.Charge(BytesPerItem * (1L + CountChanges(both.RequestHeaders) + CountChanges(both.ResponseHeaders)));
                 shares.Add(
                     new Share(
                         inner.Cluster,
@@ -121,11 +121,11 @@ internal static class ApiRule
         );
         return new RouteAction
         {
-            WeightedClusters = ChainRoutes.SplitsOf(shares),
-            HashPolicy = { ChainRoutes.HashesOf(hashed?.Node.LoadBalancer) },
+            WeightedClusters = ChainRoutes.BuildSplits(shares),
+            HashPolicy = { ChainRoutes.BuildHashPolicies(hashed?.Node.LoadBalancer) },
         };
 
-        static int CountOf(HeaderChanges? changes) =>
+        static int CountChanges(HeaderChanges? changes) =>
             (changes?.Add?.Count ?? 0) + (changes?.Set?.Count ?? 0) + (changes?.Remove?.Count ?? 0);
     }
 

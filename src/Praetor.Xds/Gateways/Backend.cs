@@ -67,7 +67,7 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
         }
 
         // The gateway must know the size of the routes before it encodes them.
-        var routes = ChainRoutes.Of(chain, context.Budget);
+        var routes = ChainRoutes.Build(chain, context.Budget);
         foreach (var header in Clusters.IsExported ? ExportedHeaders.Protect(routes) : [])
         {
             context.Note($"{Subject}: a mesh gateway does not change the request header {GoQuote.Quote(header)}");

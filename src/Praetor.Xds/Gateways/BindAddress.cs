@@ -19,7 +19,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
     /// <summary>
     /// Returns the distinct addresses. An address with several names gets the first name in sorted order.
     /// </summary>
-    public static List<BindAddress> AllOf(RenderContext context, NodeService service)
+    public static List<BindAddress> ReadAll(RenderContext context, NodeService service)
     {
         var settings = new FreeSettings(service.Proxy.Config, context);
         List<BindAddress> all = IsSet("no_default_bind")

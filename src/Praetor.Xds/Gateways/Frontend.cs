@@ -32,10 +32,10 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     private readonly Dictionary<string, Backend?> _backends = new(StringComparer.Ordinal);
     private readonly List<string> _hosts =
     [
-        .. BindAddress.AllOf(context, proxy.Service).Select(static it => it.Host).Distinct(StringComparer.Ordinal),
+        .. BindAddress.ReadAll(context, proxy.Service).Select(static it => it.Host).Distinct(StringComparer.Ordinal),
     ];
 
-    public Gateway Gateway { get; } = Gateway.Of(context, proxy);
+    public Gateway Gateway { get; } = Gateway.Create(context, proxy);
 
     public ResourceSet Resources { get; } =
         new(context.Budget) { SentWhenEmpty = [ResourceType.Cluster, ResourceType.Listener] };
@@ -72,7 +72,7 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     /// The budget for all routes to a service, or to one combination of services. The gateway repeats these routes for
     /// each port, match and host name. Without a budget of its own, one service could make the whole gateway too large.
     /// </summary>
-    public RenderBudget RouteBudgetOf(params IEnumerable<string> services)
+    public RenderBudget GetOrAddRouteBudget(params IEnumerable<string> services)
     {
         var key = string.Join('\0', services);
         if (!_routeBudgets.TryGetValue(key, out var budget))
@@ -101,7 +101,7 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     /// <param name="name">The name of the resource.</param>
     /// <param name="port">The listener's port.</param>
     /// <param name="hosts">The virtual hosts, which this method modifies.</param>
-    public static RouteConfiguration RoutesOf(
+    public static RouteConfiguration BuildRoutes(
         RenderContext context,
         string name,
         int port,

@@ -34,10 +34,10 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     /// <summary>The gateway's locality, which determines the nearest instances of an upstream.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
-    public static Gateway Of(RenderContext context, ProxyRegistration proxy)
+    public static Gateway Create(RenderContext context, ProxyRegistration proxy)
     {
         var settings = new FreeSettings(proxy.Service.Proxy.Config, context);
-        return new(proxy.Identity, ListenerStyle.Of(proxy.Service.Proxy, settings))
+        return new(proxy.Identity, ListenerStyle.FromProxy(proxy.Service.Proxy, settings))
         {
             ConnectTimeout = settings.Milliseconds("connect_timeout_ms") ?? default,
             IsStrictDns = NameCase.Lower(settings.Text("envoy_dns_discovery_type")) == "strict_dns",
@@ -63,11 +63,11 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     /// </summary>
     public Cluster Reaching(RenderContext context, LoadAssignment instances, ResourceSet resources) =>
         context.Read(new InstanceSurvey(instances))?.Named is { } endpoint
-            ? OfEndpoint(instances.Cluster, endpoint)
+            ? BuildEndpointCluster(instances.Cluster, endpoint)
             : Discovered(instances, resources);
 
     /// <summary>A cluster of one IP address or host name.</summary>
-    public Cluster OfEndpoint(string name, LbEndpoint endpoint)
+    public Cluster BuildEndpointCluster(string name, LbEndpoint endpoint)
     {
         var cluster = Clusters.Static(name, endpoint.Endpoint.Address);
         cluster.LoadAssignment.Endpoints[0].LbEndpoints[0] = endpoint;

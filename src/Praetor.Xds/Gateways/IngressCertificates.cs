@@ -30,11 +30,11 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
     /// <exception cref="RenderException">
     /// There is no leaf certificate. The listener must not fall back to plaintext.
     /// </exception>
-    public TransportSocket? Of(IngressListener listener)
+    public TransportSocket? Build(IngressListener listener)
     {
         if (First(listener.Tls?.Sds?.CertResource, entry.Tls.Sds?.CertResource).Length > 0)
         {
-            return OfSds(listener, own: null);
+            return BuildSds(listener, own: null);
         }
 
         if (!entry.Tls.Enabled && listener.Tls?.Enabled != true)
@@ -46,14 +46,14 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
         var (identity, leaf) = (MeshIdentity.Find(context, gateway), context.Read(_leaf ??= LeafForHosts()));
         return identity is null || leaf is null
             ? throw new RenderException("it has no certificate")
-            : Accepting((identity with { Leaf = leaf }).ContextOf(ParametersOf(listener)), listener);
+            : Accepting((identity with { Leaf = leaf }).BuildContext(BuildParameters(listener)), listener);
     }
 
     /// <summary>Null for a service without a certificate of its own.</summary>
-    public TransportSocket? Of(IngressListener listener, IngressService service) =>
-        service.Tls?.Sds is { CertResource.Length: > 0 } own ? OfSds(listener, own) : null;
+    public TransportSocket? Build(IngressListener listener, IngressService service) =>
+        service.Tls?.Sds is { CertResource.Length: > 0 } own ? BuildSds(listener, own) : null;
 
-    private TransportSocket OfSds(IngressListener listener, SdsCertificate? own)
+    private TransportSocket BuildSds(IngressListener listener, SdsCertificate? own)
     {
         var service = new GrpcService
         {
@@ -78,7 +78,7 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
             },
         };
         return Accepting(
-            new CommonTlsContext { TlsParams = ParametersOf(listener), TlsCertificateSdsSecretConfigs = { secret } },
+            new CommonTlsContext { TlsParams = BuildParameters(listener), TlsCertificateSdsSecretConfigs = { secret } },
             listener
         );
     }
@@ -118,8 +118,8 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
         return new ServiceLeafQuery(gateway) { DnsNames = string.Join(' ', names) };
     }
 
-    private TlsParameters ParametersOf(IngressListener listener) =>
-        MeshIdentity.ParametersOf(
+    private TlsParameters BuildParameters(IngressListener listener) =>
+        MeshIdentity.BuildParameters(
             First(listener.Tls?.TlsMinVersion, entry.Tls.TlsMinVersion),
             First(listener.Tls?.TlsMaxVersion, entry.Tls.TlsMaxVersion),
             listener.Tls?.CipherSuites is { Count: > 0 } own ? own : entry.Tls.CipherSuites

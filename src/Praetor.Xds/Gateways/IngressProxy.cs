@@ -59,7 +59,7 @@ internal sealed class IngressProxy(
         var chain = new FilterChain
         {
             Filters = { _style.Tcp(context, $"upstream.{backend.Chain.StatName()}", backend.Cluster) },
-            TransportSocket = _certificates.Of(listener),
+            TransportSocket = _certificates.Build(listener),
         };
         return new FrontPort(service.Name, [chain], []);
     }
@@ -77,15 +77,15 @@ internal sealed class IngressProxy(
             new List<VirtualHost>()
         );
         var claimed = new HashSet<string>(NameCase.Comparer);
-        foreach (var service in ServicesOf(listener))
+        foreach (var service in ListServices(listener))
         {
             var leftOut = $"the service {GoQuote.Quote(service.Name)} is left out of the port {port}";
-            if (context.Attempt(leftOut, () => HostOf(service)) is not { } host)
+            if (context.Attempt(leftOut, () => BuildHost(service)) is not { } host)
             {
                 continue;
             }
 
-            if (_certificates.Of(listener, service) is not { } own)
+            if (_certificates.Build(listener, service) is not { } own)
             {
                 shared.Add(host);
                 continue;
@@ -113,7 +113,7 @@ internal sealed class IngressProxy(
         var inspects = chains.Count > 0;
         if (shared.Count > 0)
         {
-            Add(port, shared, _certificates.Of(listener));
+            Add(port, shared, _certificates.Build(listener));
         }
 
         return new FrontPort(listener.Protocol, chains, routes) { InspectsTls = inspects };
@@ -121,7 +121,7 @@ internal sealed class IngressProxy(
         FilterChain Add(string name, List<VirtualHost> hosts, TransportSocket? tls)
         {
             var manager = _style.Http(context, $"ingress_upstream_{name}", listener.Protocol, []);
-            routes.Add(Frontend.RoutesOf(context, name, listener.Port, hosts));
+            routes.Add(Frontend.BuildRoutes(context, name, listener.Port, hosts));
             chains.Add(new FilterChain { Filters = { _style.WithRoutesNamed(manager, name) }, TransportSocket = tls });
             context.Budget.Charge(chains[^1].CalculateSize());
             return chains[^1];
@@ -129,7 +129,7 @@ internal sealed class IngressProxy(
     }
 
     /// <summary>Returns the services sorted by name. Services that match a wildcard inherit its settings.</summary>
-    private IEnumerable<IngressService> ServicesOf(IngressListener listener)
+    private IEnumerable<IngressService> ListServices(IngressListener listener)
     {
         var listed = (listener.Services ?? []).ToLookup(static it => it.Name == Wildcard);
         var found =
@@ -146,7 +146,7 @@ internal sealed class IngressProxy(
             .OrderBy(static it => NameCase.Lower(it.Name), StringComparer.Ordinal);
     }
 
-    private VirtualHost? HostOf(IngressService service)
+    private VirtualHost? BuildHost(IngressService service)
     {
         if (Reach(service) is not { } backend)
         {
@@ -164,7 +164,7 @@ internal sealed class IngressProxy(
                 ResponseHeadersToRemove = { service.ResponseHeaders?.Remove ?? [] },
             }
         );
-        var budget = frontend.RouteBudgetOf(service.Name);
+        var budget = frontend.GetOrAddRouteBudget(service.Name);
         budget.ThrowIfUsedUp();
         host.Routes.Add(backend.Routes);
         budget.Charge(host.CalculateSize());

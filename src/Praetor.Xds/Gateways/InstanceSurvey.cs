@@ -34,7 +34,7 @@ internal sealed record InstanceSurvey(LoadAssignment Assignment) : Derived<Surve
             .FirstOrDefault();
         return new Survey(
             all.Count > 0,
-            named is null ? null : LoadAssignment.EndpointOf(named, Assignment.IsHealthy(named))
+            named is null ? null : LoadAssignment.BuildEndpoint(named, Assignment.IsHealthy(named))
         );
     }
 }

@@ -25,14 +25,14 @@ internal sealed class JwtPolicies
         List<string> names =
         [
             .. routes
-                .SelectMany(static route => (route.Entry.Rules ?? []).SelectMany(rule => Of(route, rule)))
+                .SelectMany(static route => (route.Entry.Rules ?? []).SelectMany(rule => Resolve(route, rule)))
                 .Distinct<JwtRequirement>(ReferenceEqualityComparer.Instance)
                 .SelectMany(static it => it.Providers ?? [])
                 .Select(static it => it.Name)
                 .Distinct(StringComparer.Ordinal),
         ];
         (_context, HasAny, _providers) = (context, names.Count > 0, JwtProviders.Usable(context, names));
-        _issuers = JwtProviders.IssuersOf(_providers);
+        _issuers = JwtProviders.MapIssuers(_providers);
     }
 
     /// <summary>Whether a route of the port requires a token.</summary>
@@ -42,7 +42,7 @@ internal sealed class JwtPolicies
     /// Returns the requirements that a rule's requests must all meet. For each listener, <c>Override</c> takes
     /// precedence, then the policies of the rule and its services, and then <c>Default</c>.
     /// </summary>
-    public static List<JwtRequirement> Of(BoundRoute route, HttpRouteRule rule)
+    public static List<JwtRequirement> Resolve(BoundRoute route, HttpRouteRule rule)
     {
         var own = Set([rule.Filters.Jwt, .. (rule.Services ?? []).Select(static it => it.Filters.Jwt)]);
         return
@@ -67,7 +67,7 @@ internal sealed class JwtPolicies
     /// <summary>Returns the filters that precede the router. The RBAC filter has no rules of its own.</summary>
     public List<HttpFilter> Filters()
     {
-        List<HttpFilter> filters = _providers.Count > 0 ? [JwtProviders.FilterOf(_providers)] : [];
+        List<HttpFilter> filters = _providers.Count > 0 ? [JwtProviders.BuildFilter(_providers)] : [];
         return HasAny
             ? [.. filters, ListenerStyle.CreateHttpFilter(RbacRules.HttpFilterName, new HttpRbac.RBAC())]
             : filters;

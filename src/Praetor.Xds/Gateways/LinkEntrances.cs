@@ -74,8 +74,8 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
         var resolver =
             EntriesQuery.One<ServiceResolver>(context, ConfigEntryKinds.ServiceResolver, Service)
             ?? ServiceResolver.Empty;
-        var protocol = ProtocolOf(context, defaults);
-        var peers = TrustedPeers.Of(context, new CallerBundlesQuery(Service));
+        var protocol = ResolveProtocol(context, defaults);
+        var peers = TrustedPeers.Read(context, new CallerBundlesQuery(Service));
         if (roots is null || mesh is null || leaf is null || intentions is null)
         {
             yield break;
@@ -86,7 +86,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
         var names =
             Link.ServiceKind == "destination"
                 ? []
-                : ServerNames.OfService(Service, resolver, context.AgentSettings, roots);
+                : ServerNames.ForService(Service, resolver, context.AgentSettings, roots);
         foreach (var (name, subset) in names)
         {
             var resources = new ResourceSet(context.Budget);
@@ -95,8 +95,8 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             var route = ChainRoutes.ToCluster(name);
             route.Route_.AutoHostRewrite = !Link.DisableAutoHostRewrite;
             route.Route_.Timeout = ChainRoutes.ToTimeout(resolver.RequestTimeout);
-            route.Route_.HashPolicy.Add(ChainRoutes.HashesOf(resolver.LoadBalancer));
-            yield return Of(
+            route.Route_.HashPolicy.Add(ChainRoutes.BuildHashPolicies(resolver.LoadBalancer));
+            yield return BuildEntrance(
                 gateway.Reaching(context, instances, resources).Balanced(resolver.LoadBalancer),
                 route,
                 resources
@@ -105,19 +105,19 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
 
         foreach (var address in defaults?.Destination?.Addresses ?? [])
         {
-            var name = Destination.ClusterOf(Service, address, context.AgentSettings.Datacenter, roots);
+            var name = Destination.FormatClusterName(Service, address, context.AgentSettings.Datacenter, roots);
             var endpoint = new LbEndpoint
             {
                 Endpoint = new() { Address = Basics.CreateAddress(address, defaults?.Destination?.Port ?? 0) },
             };
-            yield return Of(
-                gateway.OfEndpoint(name, endpoint),
+            yield return BuildEntrance(
+                gateway.BuildEndpointCluster(name, endpoint),
                 ChainRoutes.ToCluster(name),
                 new ResourceSet(context.Budget)
             );
         }
 
-        Entrance Of(Cluster cluster, Route route, ResourceSet resources)
+        Entrance BuildEntrance(Cluster cluster, Route route, ResourceSet resources)
         {
             cluster.TransportSocket = TlsToService();
             resources.Add(cluster.Speaking(protocol));
@@ -125,9 +125,9 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             {
                 FilterChainMatch = new FilterChainMatch
                 {
-                    ServerNames = { NamesOf(cluster.Name, context.AgentSettings, peers, roots) },
+                    ServerNames = { ListNames(cluster.Name, context.AgentSettings, peers, roots) },
                 },
-                Filters = { FiltersOf(context, protocol, (identity.Mesh, peers), route, resources) },
+                Filters = { BuildFilters(context, protocol, (identity.Mesh, peers), route, resources) },
                 TransportSocket = identity.Incoming(Protocols.Tcp, peers),
             };
             context.Budget.Charge(chain.CalculateSize());
@@ -139,19 +139,19 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
     /// A mesh gateway forwards a peer's TCP connection with its original SNI, so the service's main entrance also
     /// matches those names.
     /// </summary>
-    private IEnumerable<string> NamesOf(
+    private IEnumerable<string> ListNames(
         string cluster,
         AgentSettings agentSettings,
         TrustedPeers peers,
         TrustRoots roots
     ) =>
         peers
-            .All.Where(_ => cluster == ServerNames.OfService(Service, agentSettings, roots))
+            .All.Where(_ => cluster == ServerNames.ForService(Service, agentSettings, roots))
             .Select(it => new PeerService(Service, it.Peer).ServerNameIn(roots))
             .Prepend(cluster);
 
     /// <summary>Determines the protocol that a sidecar of the service would use.</summary>
-    private static string ProtocolOf(RenderContext context, ServiceDefaults? defaults)
+    private static string ResolveProtocol(RenderContext context, ServiceDefaults? defaults)
     {
         var global = EntriesQuery.One<ProxyDefaults>(context, ConfigEntryKinds.ProxyDefaults, "global");
         return NameCase.Lower(
@@ -161,7 +161,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
         );
     }
 
-    private Filter[] FiltersOf(
+    private Filter[] BuildFilters(
         RenderContext context,
         string protocol,
         (MeshConfig Mesh, TrustedPeers Peers) rules,
@@ -226,7 +226,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
         };
         if (Link.CertFile.Length > 0)
         {
-            common.TlsCertificates.Add(MeshIdentity.FilesOf((Link.CertFile, Link.KeyFile)));
+            common.TlsCertificates.Add(MeshIdentity.BuildFileCertificate((Link.CertFile, Link.KeyFile)));
         }
 
         if (Link.Sni.Length > 0)

@@ -20,12 +20,12 @@ internal static class MeshGatewayProxy
 {
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
-        var gateway = Gateway.Of(context, proxy);
+        var gateway = Gateway.Create(context, proxy);
         var resources = new ResourceSet(context.Budget) { SentWhenEmpty = [ResourceType.Cluster] };
         var domain = context.Require(new RootsQuery())?.TrustDomain;
-        var servers = ServerRoutes.Of(context, proxy.Service);
+        var servers = ServerRoutes.Create(context, proxy.Service);
         var known = context.Read(new DatacentersQuery()) ?? [];
-        var keepalive = KeepaliveOf(new FreeSettings(proxy.Service.Proxy.Config, context));
+        var keepalive = BuildKeepalive(new FreeSettings(proxy.Service.Proxy.Config, context));
         var others = (servers?.With(known) ?? known)
             .Where(it => it != context.AgentSettings.Datacenter)
             .Select(it => (Datacenter: it, Cluster: $"{it}.internal.{domain}"))
@@ -34,7 +34,7 @@ internal static class MeshGatewayProxy
         {
             var cluster = gateway.Reaching(
                 context,
-                new LoadAssignment(name, servers?.GatewaysOf(datacenter) ?? new MeshGatewaysQuery(datacenter)),
+                new LoadAssignment(name, servers?.BuildGatewaysQuery(datacenter) ?? new MeshGatewaysQuery(datacenter)),
                 resources
             );
             cluster.UpstreamConnectionOptions = keepalive;
@@ -44,10 +44,10 @@ internal static class MeshGatewayProxy
         servers?.AddClusters(gateway, keepalive, resources);
         AddServices(context, gateway, resources);
         var peers = PeerPassages.Add(context, gateway, resources, keepalive);
-        foreach (var address in BindAddress.AllOf(context, proxy.Service))
+        foreach (var address in BindAddress.ReadAll(context, proxy.Service))
         {
             resources.Add(
-                peers.AddTo(ListenerOf(context, gateway.Style, address, others, servers), address),
+                peers.AddTo(BuildListener(context, gateway.Style, address, others, servers), address),
                 peers.Routes
             );
         }
@@ -80,7 +80,7 @@ internal static class MeshGatewayProxy
         }
     }
 
-    private static Listener ListenerOf(
+    private static Listener BuildListener(
         RenderContext context,
         ListenerStyle style,
         BindAddress address,
@@ -111,7 +111,7 @@ internal static class MeshGatewayProxy
     /// Returns the TCP keepalive options for connections to other datacenters, or null if the settings do not enable
     /// them. Times are in seconds.
     /// </summary>
-    private static UpstreamConnectionOptions? KeepaliveOf(FreeSettings settings)
+    private static UpstreamConnectionOptions? BuildKeepalive(FreeSettings settings)
     {
         return !settings.Flag("envoy_gateway_remote_tcp_enable_keepalive")
             ? null
@@ -168,7 +168,7 @@ internal static class MeshGatewayProxy
 
             // The gateway does not see HTTP requests, so it has nothing to hash.
             var balancer = resolver.LoadBalancer?.IsHashBased() == true ? null : resolver.LoadBalancer;
-            foreach (var (name, subset) in ServerNames.OfService(Service, resolver, context.AgentSettings, roots))
+            foreach (var (name, subset) in ServerNames.ForService(Service, resolver, context.AgentSettings, roots))
             {
                 var instances = new LoadAssignment(name, all with { Filter = subset.Filter })
                 {

@@ -12,18 +12,18 @@ namespace Praetor.Xds.Gateways;
 internal static class ServerNames
 {
     /// <summary>Returns the SNI of a service in this datacenter.</summary>
-    public static string OfService(string service, AgentSettings agentSettings, TrustRoots roots) =>
+    public static string ForService(string service, AgentSettings agentSettings, TrustRoots roots) =>
         $"{service}.default.{agentSettings.Datacenter}.internal.{roots.TrustDomain}";
 
     /// <summary>Returns the service's SNI with its default subset, followed by the SNI of each subset.</summary>
-    public static IEnumerable<(string Name, ServiceSubset Subset)> OfService(
+    public static IEnumerable<(string Name, ServiceSubset Subset)> ForService(
         string service,
         ServiceResolver resolver,
         AgentSettings agentSettings,
         TrustRoots roots
     )
     {
-        var name = OfService(service, agentSettings, roots);
+        var name = ForService(service, agentSettings, roots);
         yield return (name, resolver.Subsets?.GetValueOrDefault(resolver.DefaultSubset) ?? ServiceSubset.Empty);
         foreach (
             var (key, subset) in resolver.Subsets?.OrderBy(static it => it.Key, StringComparer.Ordinal).ToList() ?? []

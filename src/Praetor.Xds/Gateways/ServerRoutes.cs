@@ -42,7 +42,7 @@ internal sealed class ServerRoutes
     private string Own => _context.AgentSettings.Datacenter;
 
     /// <summary>Returns null for a gateway that does not expose servers.</summary>
-    public static ServerRoutes? Of(RenderContext context, NodeService gateway) =>
+    public static ServerRoutes? Create(RenderContext context, NodeService gateway) =>
         MetadataRules.ExposesServers(gateway) ? new ServerRoutes(context) : null;
 
     /// <summary>
@@ -56,7 +56,7 @@ internal sealed class ServerRoutes
     /// Returns a query that finds the gateways of another datacenter without calling that datacenter. Returns null if
     /// the datacenter has no federation state with gateways.
     /// </summary>
-    public InstancesQuery? GatewaysOf(string datacenter) =>
+    public InstancesQuery? BuildGatewaysQuery(string datacenter) =>
         _federated.Contains(datacenter) ? new FederatedGatewaysQuery(datacenter, AreForServers: false) : null;
 
     public void AddClusters(Gateway gateway, UpstreamConnectionOptions? keepalive, ResourceSet resources)

@@ -17,12 +17,12 @@ internal static class TerminatingProxy
 {
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
-        var gateway = Gateway.Of(context, proxy);
+        var gateway = Gateway.Create(context, proxy);
         var resources = new ResourceSet(context.Budget) { SentWhenEmpty = [ResourceType.Cluster] };
         resources.Add(context.Read(new JwtProviders())?.Clusters);
-        var entrances = EntrancesOf(context, gateway);
+        var entrances = BuildEntrances(context, gateway);
         entrances.ForEach(it => resources.Add(it.Resources));
-        foreach (var address in BindAddress.AllOf(context, proxy.Service))
+        foreach (var address in BindAddress.ReadAll(context, proxy.Service))
         {
             var listener = gateway.Style.NewListener(
                 context,
@@ -47,7 +47,7 @@ internal static class TerminatingProxy
     /// The subset <c>a</c> of the service <c>b</c> has the same SNI as the service <c>a.b</c>. In that case, <c>a.b</c>
     /// keeps the SNI for both its filter chain and its cluster.
     /// </summary>
-    private static List<Entrance> EntrancesOf(RenderContext context, Gateway gateway)
+    private static List<Entrance> BuildEntrances(RenderContext context, Gateway gateway)
     {
         var byName = new SortedDictionary<string, Entrance>(StringComparer.Ordinal);
         var links = context.Read(new GatewayLinksQuery(gateway.Name)) ?? [];

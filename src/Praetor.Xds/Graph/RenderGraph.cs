@@ -82,7 +82,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     /// servers queue requests by token. If that token is gone or was denied, the query uses a token that was not
     /// denied. If all tokens were denied, each attempt uses the next token.
     /// </summary>
-    public Scope? QueryScopeOf(GraphNode query, int attempt)
+    public Scope? ChooseQueryScope(GraphNode query, int attempt)
     {
         lock (_gate)
         {

@@ -32,7 +32,7 @@ internal sealed class SharedScopes
     /// <summary>Creates an empty scope for a token, linked to the shared scopes that the token may use.</summary>
     public Scope NewScope(string token, Authorizer permissions) =>
         ReadsAll(permissions)
-            ? new Scope(token, permissions) { Common = _common, Remote = RemoteOf(permissions) }
+            ? new Scope(token, permissions) { Common = _common, Remote = FindRemoteScope(permissions) }
             : new Scope(token, permissions);
 
     /// <summary>Makes the token of a scope that is now in use available for shared queries.</summary>
@@ -67,7 +67,7 @@ internal sealed class SharedScopes
             && permissions.AllowsAny(AclResource.Service, AclAccess.Write)
         );
 
-    private Scope? RemoteOf(Authorizer permissions) =>
+    private Scope? FindRemoteScope(Authorizer permissions) =>
         permissions switch
         {
             { Token.Local: true } => _anonymous,

@@ -31,13 +31,13 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
                 .Select(it =>
                     context.Attempt(
                         $"the exported service {GoQuote.Quote(it.Key)} is left out",
-                        () => ChainOf(it.Key, [.. it], roots)
+                        () => BuildChain(it.Key, [.. it], roots)
                     )
                 )
                 .OfType<FilterChain>(),
         ];
 
-    private FilterChain? ChainOf(string service, List<PeerService> exports, TrustRoots roots)
+    private FilterChain? BuildChain(string service, List<PeerService> exports, TrustRoots roots)
     {
         var query = new ChainQuery(service);
         var clusters = new UpstreamClusters(
@@ -65,13 +65,13 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
             return chain;
         }
 
-        if (MeshIdentity.OfMeshGateway(context) is not { } identity)
+        if (MeshIdentity.FindForMeshGateway(context) is not { } identity)
         {
             return null;
         }
 
         // Trust only the peers to which this service is exported, because any peer can send another peer's SNI.
-        _peers ??= TrustedPeers.Of(context, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
+        _peers ??= TrustedPeers.Read(context, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
         var peers = new TrustedPeers([.. exports.Select(it => _peers.Find(it.Peer)).OfType<PeerBundle>()]);
 
         // This matches recorded Consul output, which has no ALPN protocol if only service-defaults sets the protocol.
@@ -79,12 +79,12 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
             gateway.HasHttpProtocol ? backend.Chain.Protocol : Protocols.Tcp,
             peers
         );
-        chain.Filters.Add(RouterOf(service, backend, statPrefix));
+        chain.Filters.Add(BuildRouter(service, backend, statPrefix));
         context.Budget.Charge(chain.CalculateSize());
         return chain;
     }
 
-    private Filter RouterOf(string service, Backend backend, string statPrefix)
+    private Filter BuildRouter(string service, Backend backend, string statPrefix)
     {
         var routes = ChainRoutes.ForAllHosts(service, service, backend.Routes);
         routes.ValidateClusters = ChainRoutes.ValidatesClusters(context);

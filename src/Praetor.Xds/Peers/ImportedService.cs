@@ -22,7 +22,7 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
 {
     public string Cluster => Service.ClusterIn(Bundle.TrustDomain);
 
-    public TransportSocket TlsOf(MeshIdentity caller) =>
+    public TransportSocket BuildTls(MeshIdentity caller) =>
         caller.Outgoing(Terms.ServerName, Terms.Identities, Bundle.Pem);
 
     /// <summary>
@@ -59,7 +59,7 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
     /// <summary>
     /// Returns a peer's trust bundle, or null if there is no usable one. A note then gives the reason.
     /// </summary>
-    public static PeerBundle? BundleOf(RenderContext context, string peer)
+    public static PeerBundle? ReadBundle(RenderContext context, string peer)
     {
         var bundles = context.Read(new PeerBundleQuery(peer));
         if (bundles is [var bundle] && TrustedPeers.IsUsable(bundle))
@@ -80,7 +80,7 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
     protected override Import? Render(RenderContext context)
     {
         var said = context.Read(new ImportedInstancesQuery(Service))?.Terms ?? new PeerTerms("", [], "");
-        if (BundleOf(context, Service.Peer) is not { } bundle)
+        if (ReadBundle(context, Service.Peer) is not { } bundle)
         {
             return null;
         }

@@ -51,7 +51,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
                 continue;
             }
 
-            var cluster = ClusterOf(peer.Key, peer);
+            var cluster = BuildCluster(peer.Key, peer);
             cluster.UpstreamConnectionOptions = keepalive;
             resources.Add(cluster);
             _passed.Add((peer.Key, "mesh_gateway_remote_peering_servers"));
@@ -74,18 +74,18 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
         });
 
     /// <summary>EDS does not support host names, so a peer with a host name gets a DNS cluster for that name.</summary>
-    private Cluster ClusterOf(string name, IEnumerable<DialedServer> servers)
+    private Cluster BuildCluster(string name, IEnumerable<DialedServer> servers)
     {
-        if (EndpointsOf(servers).Find(static it => !HasIP(it)) is { } named)
+        if (BuildEndpoints(servers).Find(static it => !HasIP(it)) is { } named)
         {
-            return gateway.OfEndpoint(name, named);
+            return gateway.BuildEndpointCluster(name, named);
         }
 
         resources.Add(new PeerServers(name));
         return Clusters.Discovered(name, gateway.ConnectTimeout, gateway.Style.FetchTimeout);
     }
 
-    private static List<LbEndpoint> EndpointsOf(IEnumerable<DialedServer> servers) =>
+    private static List<LbEndpoint> BuildEndpoints(IEnumerable<DialedServer> servers) =>
         [
             .. from server in servers
             let colon = server.Address.LastIndexOf(':')
@@ -149,7 +149,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
     {
         protected override IEnumerable<LbEndpoint>? Find(RenderContext context) =>
             context.Read(new DialedServersQuery()) is { } all
-                ? EndpointsOf(all.Where(it => it.ServerName == Cluster))
+                ? BuildEndpoints(all.Where(it => it.ServerName == Cluster))
                 : null;
     }
 }

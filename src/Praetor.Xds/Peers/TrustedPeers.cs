@@ -20,7 +20,7 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
     public static TrustedPeers None { get; } = new([]);
 
     /// <summary>Returns no peers if the servers reject the query.</summary>
-    public static TrustedPeers Of(RenderContext context, CallerBundlesQuery query)
+    public static TrustedPeers Read(RenderContext context, CallerBundlesQuery query)
     {
         if (context.Read(query) is not { Count: > 0 } bundles || context.Require(new RootsQuery()) is not { } own)
         {

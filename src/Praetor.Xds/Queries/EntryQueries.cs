@@ -112,7 +112,7 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
     /// entries as the chain, so the registration is about to change too. Without the delay, proxies would briefly get
     /// clusters with different names.
     /// </summary>
-    public override TimeSpan DelayOf(object before, object after) =>
+    public override TimeSpan ChooseDelay(object before, object after) =>
         ((DiscoveryChain)before).CustomizationHash == ((DiscoveryChain)after).CustomizationHash
             ? TimeSpan.Zero
             : MergeTimeMax;

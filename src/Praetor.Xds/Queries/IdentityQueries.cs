@@ -112,7 +112,7 @@ internal sealed record IntentionsQuery(string Service) : Query<IReadOnlyList<Int
             new IntentionQueryRequest
             {
                 Datacenter = context.Datacenter,
-                Match = IntentionQueryMatch.OfDestination(Service),
+                Match = IntentionQueryMatch.ForDestination(Service),
             },
             static reply => reply.Matches is [{ } intentions, ..] ? intentions : Array.Empty<Intention>(),
             cancellationToken

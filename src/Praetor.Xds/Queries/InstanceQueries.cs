@@ -8,7 +8,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Queries;
 
 /// <summary>A query for instances, here or in another datacenter.</summary>
-/// <param name="Datacenter">Empty for the agent's own; see <see cref="DatacenterOf"/>.</param>
+/// <param name="Datacenter">Empty for the agent's own; see <see cref="NormalizeDatacenter"/>.</param>
 internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
 {
     /// <summary>
@@ -23,7 +23,7 @@ internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
     protected string Place => Datacenter.Length > 0 ? $" in {GoQuote.Quote(Datacenter)}" : "";
 
     /// <summary>Normalizes a datacenter for use in a query. The local datacenter becomes an empty string.</summary>
-    public static string DatacenterOf(string datacenter, AgentSettings agentSettings) =>
+    public static string NormalizeDatacenter(string datacenter, AgentSettings agentSettings) =>
         datacenter == agentSettings.Datacenter ? "" : datacenter;
 
     protected string DatacenterFor(QueryContext context) => Datacenter.Length > 0 ? Datacenter : context.Datacenter;

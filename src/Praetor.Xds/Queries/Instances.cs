@@ -98,7 +98,7 @@ internal sealed record Instance
             ),
             PlatformIP = own.Kind == ServiceKinds.TerminatingGateway ? "" : Tagged("virtual"),
             IsDialedDirectly = own.Proxy.TransparentProxy.DialedDirectly,
-            Place = Place.Of(own.Locality ?? node.Locality),
+            Place = Place.FromLocality(own.Locality ?? node.Locality),
         };
 
         string Tagged(string tag) =>

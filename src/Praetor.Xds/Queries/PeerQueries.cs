@@ -49,7 +49,7 @@ internal sealed record PeerBundle(string Peer, string TrustDomain, string Partit
 {
     public string Pem => string.Concat(Roots);
 
-    public static PeerBundle Of(TrustBundle bundle) =>
+    public static PeerBundle FromTrustBundle(TrustBundle bundle) =>
         new(
             bundle.PeerName,
             bundle.TrustDomain,
@@ -81,7 +81,7 @@ internal sealed record PeerBundleQuery(string Peer) : PeerListQuery<PeerBundle>
         context.CallAsync(
             PeeringMethods.ReadTrustBundle,
             new PeeringQuery { Name = Peer },
-            static reply => reply.Bundle is { } bundle ? [PeerBundle.Of(bundle)] : Array.Empty<PeerBundle>(),
+            static reply => reply.Bundle is { } bundle ? [PeerBundle.FromTrustBundle(bundle)] : Array.Empty<PeerBundle>(),
             cancellationToken
         );
 }
@@ -103,7 +103,7 @@ internal sealed record CallerBundlesQuery(string Service, bool IsOfMeshGateway =
             new TrustBundleQuery { ServiceName = Service, Kind = IsOfMeshGateway ? ServiceKinds.MeshGateway : "" },
             static reply =>
                 (reply.Bundles ?? [])
-                    .Select(PeerBundle.Of)
+                    .Select(PeerBundle.FromTrustBundle)
                     .OrderBy(static it => it.Peer, StringComparer.Ordinal)
                     .ToArray(),
             cancellationToken
@@ -296,7 +296,7 @@ internal sealed record PeeringPortsQuery() : InstancesQuery("")
                 [
                     .. from server in reply.Nodes ?? []
                     let meta = server.Service?.Meta
-                    let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port"))
+                    let port = ParsePort(meta?.GetValueOrDefault("grpc_tls_port"))
                     where port > 0 && meta?.GetValueOrDefault("read_replica") != "true"
                     select Instance.Create(server, Servers, isRemote: false) with
                     {
@@ -307,6 +307,6 @@ internal sealed record PeeringPortsQuery() : InstancesQuery("")
             cancellationToken
         );
 
-    private static int PortOf(string? text) =>
+    private static int ParsePort(string? text) =>
         ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) ? port : 0;
 }

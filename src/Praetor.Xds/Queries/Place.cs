@@ -13,7 +13,7 @@ internal sealed record Place(string Region, string Zone)
 
     public static Place Unknown { get; } = new("", "");
 
-    public static Place Of(Locality? locality) =>
+    public static Place FromLocality(Locality? locality) =>
         locality is { Region.Length: > 0 and <= NameLengthMax, Zone.Length: <= NameLengthMax }
             ? new(locality.Region, locality.Zone)
             : Unknown;

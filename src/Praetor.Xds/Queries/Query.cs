@@ -17,7 +17,7 @@ internal interface IQuery
     bool MayBeSlow { get; }
 
     /// <summary>Returns how long to delay a new value because a related change is expected to follow.</summary>
-    TimeSpan DelayOf(object before, object after);
+    TimeSpan ChooseDelay(object before, object after);
 
     /// <summary>Returns immediately if the index is 0. Otherwise it blocks until the data changes.</summary>
     ValueTask<RpcResult<QueryResult>> FetchAsync(QueryContext context, CancellationToken cancellationToken);
@@ -32,7 +32,7 @@ internal abstract record Query<T> : NodeKey<T>, IQuery
 {
     public virtual bool MayBeSlow => false;
 
-    public virtual TimeSpan DelayOf(object before, object after) => TimeSpan.Zero;
+    public virtual TimeSpan ChooseDelay(object before, object after) => TimeSpan.Zero;
 
     public abstract ValueTask<RpcResult<QueryResult>> FetchAsync(
         QueryContext context,

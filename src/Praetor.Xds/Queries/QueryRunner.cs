@@ -59,12 +59,12 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
                 return error;
             }
 
-            if (node.State?.Value is { } old && query.DelayOf(old, queryResult.Value) is { Ticks: > 0 } delay)
+            if (node.State?.Value is { } old && query.ChooseDelay(old, queryResult.Value) is { Ticks: > 0 } delay)
             {
                 await Task.Delay(delay, time, ended);
             }
 
-            Publish(_ => StateOf(queryResult, key));
+            Publish(_ => ToState(queryResult, key));
             return queryResult.Index;
         }
 
@@ -100,7 +100,7 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
         }
     }
 
-    private static NodeState StateOf(QueryResult queryResult, NodeKey key) =>
+    private static NodeState ToState(QueryResult queryResult, NodeKey key) =>
         new()
         {
             Value = queryResult.Value,

@@ -31,7 +31,7 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
         NextQueryScope = null;
         for (
             var retried = 0;
-            retried < TokensRetriedMax && graph.QueryScopeOf(query, _attempt) is { } queryScope;
+            retried < TokensRetriedMax && graph.ChooseQueryScope(query, _attempt) is { } queryScope;
             _attempt++
         )
         {

@@ -12,7 +12,7 @@ namespace Praetor.Xds.Queries;
 /// </summary>
 internal sealed record LocalServices(
     LocalView View,
-    Func<ServiceEntry, string> TokenOf,
+    Func<ServiceEntry, string> GetToken,
     Locality Locality,
     PortsConfig Ports
 );
@@ -49,7 +49,7 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
         };
         return new QueryResult(
             (ulong)view.Version + 1,
-            new LocalServices(view, context.Agent.TokenOf, locality, context.Agent.Config.Ports)
+            new LocalServices(view, context.Agent.GetToken, locality, context.Agent.Config.Ports)
         );
     }
 
@@ -111,14 +111,14 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
             }
             else if (deniedBytes < DeniedBytesMax)
             {
-                var names = NamesOf(service);
+                var names = KeepOnlyNames(service);
                 deniedBytes += names.HeapBytes();
                 yield return names;
             }
         }
     }
 
-    private static NodeService NamesOf(NodeService service) =>
+    private static NodeService KeepOnlyNames(NodeService service) =>
         new()
         {
             Kind = service.Kind,

@@ -23,13 +23,13 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Derived<Any>
     /// Returns the access log for a filter's connections or requests. The result is empty if access logs are disabled
     /// or cannot be rendered.
     /// </summary>
-    public static IEnumerable<AccessLog> OfFilter(RenderContext context, AccessLogsConfig logs) =>
+    public static IEnumerable<AccessLog> ForFilter(RenderContext context, AccessLogsConfig logs) =>
         logs.Enabled && context.Read(new AccessLogSink(logs)) is { } sink
             ? [new AccessLog { Name = "Consul Listener Filter Log", TypedConfig = sink }]
             : [];
 
     /// <summary>The log of connections for which a listener has no filter.</summary>
-    public static IEnumerable<AccessLog> OfListener(RenderContext context, AccessLogsConfig logs) =>
+    public static IEnumerable<AccessLog> ForListener(RenderContext context, AccessLogsConfig logs) =>
         logs is { Enabled: true, DisableListenerLogs: false } && context.Read(new AccessLogSink(logs)) is { } sink
             ?
             [
@@ -53,7 +53,7 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Derived<Any>
             }
             : new()
             {
-                JsonFormat = EnvoyJson.ObjectOf(
+                JsonFormat = EnvoyJson.ParseObject(
                     Logs.JsonFormat.Length > 0 ? Logs.JsonFormat : AccessLogJson.DefaultFormat
                 ),
             };

@@ -34,7 +34,7 @@ internal static class Basics
             SocketAddress = new SocketAddress { Address = host, PortValue = (uint)port },
         };
 
-    public static Address PipeOf(string path, uint mode = 0) =>
+    public static Address CreatePipe(string path, uint mode = 0) =>
         new()
         {
             Pipe = new Pipe { Path = path, Mode = mode },
@@ -44,7 +44,7 @@ internal static class Basics
     public static IPAddress? ParseIP(string text) => IPText.TryParse(text, out var address) ? address : null;
 
     /// <summary>Returns the CIDR range that contains only this address.</summary>
-    public static CidrRange RangeOf(IPAddress address) =>
+    public static CidrRange CreateHostRange(IPAddress address) =>
         new()
         {
             AddressPrefix = address.ToString(),

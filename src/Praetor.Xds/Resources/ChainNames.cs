@@ -36,12 +36,12 @@ internal static class ChainNames
         var renamed = upstream.RenamedServices.Split(Separator, StringSplitOptions.RemoveEmptyEntries);
         return
             chain?.Targets is { } targets
-            && (isExported || targets.Values.Any(it => it.Peer.Length > 0 || SuffixOf(it.Service).Length > 0))
+            && (isExported || targets.Values.Any(it => it.Peer.Length > 0 || ChooseSuffix(it.Service).Length > 0))
             ? chain with
             {
                 Targets = targets.ToDictionary(
                     static it => it.Key,
-                    it => it.Value with { Name = NameOf(it.Value) + SuffixOf(it.Value.Service) },
+                    it => it.Value with { Name = FormatTargetName(it.Value) + ChooseSuffix(it.Value.Service) },
                     StringComparer.Ordinal
                 ),
             }
@@ -49,12 +49,12 @@ internal static class ChainNames
 
         // The suffix makes the name unique. Names without a suffix end with a trust domain, and two services whose
         // cluster names collide have service names of different lengths.
-        string SuffixOf(string service) =>
+        string ChooseSuffix(string service) =>
             renamed.Contains(service) || LooksGenerated(service)
                 ? string.Create(CultureInfo.InvariantCulture, $"~{service.Length}")
                 : "";
 
-        string NameOf(ChainTarget target)
+        string FormatTargetName(ChainTarget target)
         {
             if (isExported)
             {
@@ -67,7 +67,7 @@ internal static class ChainNames
             }
 
             return new PeerService(target.Service, target.Peer).ClusterIn(
-                ImportedService.BundleOf(context, target.Peer)?.TrustDomain ?? "unknown"
+                ImportedService.ReadBundle(context, target.Peer)?.TrustDomain ?? "unknown"
             );
         }
     }

@@ -27,12 +27,12 @@ internal static class ChainRoutes
     /// <exception cref="RenderException">
     /// The routes exceed the budget. Each route repeats the splitter that it leads to.
     /// </exception>
-    public static List<Route> Of(DiscoveryChain chain, RenderBudget budget)
+    public static List<Route> Build(DiscoveryChain chain, RenderBudget budget)
     {
         var start = chain.GetNode(chain.StartNode);
         if (start.Routes is not { } routes)
         {
-            var action = ActionOf(chain, start, budget);
+            var action = BuildAction(chain, start, budget);
             action.Timeout = ToTimeout(start.Resolver?.RequestTimeout ?? GoDuration.Zero);
             return
             [
@@ -44,7 +44,7 @@ internal static class ChainRoutes
             ];
         }
 
-        return [.. routes.Select(route => RouteOf(chain, route, budget))];
+        return [.. routes.Select(route => BuildRoute(chain, route, budget))];
     }
 
     /// <summary>A configuration with one virtual host for all domains.</summary>
@@ -84,22 +84,22 @@ internal static class ChainRoutes
     public static IEnumerable<HeaderValueOption> HeadersToAdd(HeaderChanges? changes) =>
         Headers(changes?.Add, appends: true).Concat(Headers(changes?.Set, appends: false));
 
-    private static Route RouteOf(DiscoveryChain chain, ChainRoute route, RenderBudget budget)
+    private static Route BuildRoute(DiscoveryChain chain, ChainRoute route, RenderBudget budget)
     {
-        var action = ActionOf(chain, chain.GetNode(route.NextNode), budget);
-        var match = MatchOf(route.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget);
-        return RouteOf(match, action, route.Definition?.Destination ?? ServiceRouteDestination.Empty);
+        var action = BuildAction(chain, chain.GetNode(route.NextNode), budget);
+        var match = BuildMatch(route.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget);
+        return BuildRoute(match, action, route.Definition?.Destination ?? ServiceRouteDestination.Empty);
     }
 
     /// <summary>
     /// Creates a route with the destination's rewrite, timeouts, retries and header changes. It modifies <c>action</c>.
     /// </summary>
-    public static Route RouteOf(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
+    public static Route BuildRoute(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
     {
         action.PrefixRewrite = destination.PrefixRewrite;
         action.Timeout = ToTimeout(destination.RequestTimeout);
         action.IdleTimeout = ToTimeout(destination.IdleTimeout);
-        action.RetryPolicy = RetriesOf(destination);
+        action.RetryPolicy = BuildRetries(destination);
         return new Route
         {
             Match = match,
@@ -116,7 +116,7 @@ internal static class ChainRoutes
     /// </summary>
     public static Duration? ToTimeout(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
 
-    public static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
+    public static RouteMatch BuildMatch(HttpRequestMatch http, RenderBudget budget)
     {
         RouteMatch match = http switch
         {
@@ -126,12 +126,12 @@ internal static class ChainRoutes
             _ => new() { Prefix = "/" },
         };
         match.CaseSensitive = http.CaseInsensitive ? false : null;
-        match.Headers.Add(Matchers.HeadersOf(http.Header, http.Methods, budget));
-        match.QueryParameters.Add((http.QueryParam ?? []).Select(parameter => ParameterOf(parameter, budget)));
+        match.Headers.Add(Matchers.BuildHeaders(http.Header, http.Methods, budget));
+        match.QueryParameters.Add((http.QueryParam ?? []).Select(parameter => BuildParameter(parameter, budget)));
         return match;
     }
 
-    private static QueryParameterMatcher ParameterOf(QueryParameterMatch parameter, RenderBudget budget) =>
+    private static QueryParameterMatcher BuildParameter(QueryParameterMatch parameter, RenderBudget budget) =>
         parameter switch
         {
             { Exact.Length: > 0 } => new()
@@ -148,29 +148,29 @@ internal static class ChainRoutes
         };
 
     /// <summary>Sends requests to a splitter or a resolver.</summary>
-    public static RouteAction ActionOf(DiscoveryChain chain, ChainNode node, RenderBudget budget)
+    public static RouteAction BuildAction(DiscoveryChain chain, ChainNode node, RenderBudget budget)
     {
         RouteAction action = node.Splits is { Count: > 0 }
-            ? new() { WeightedClusters = SplitsOf([.. SharesOf(chain, node)]) }
+            ? new() { WeightedClusters = BuildSplits([.. ListShares(chain, node)]) }
             : new() { Cluster = chain.GetCluster(node) };
-        action.HashPolicy.Add(HashesOf(node.LoadBalancer));
+        action.HashPolicy.Add(BuildHashPolicies(node.LoadBalancer));
         budget.Charge(action.CalculateSize());
         return action;
     }
 
     /// <summary>The splits of a splitter; for a resolver, one share of all requests.</summary>
-    public static IEnumerable<Share> SharesOf(DiscoveryChain chain, ChainNode node) =>
+    public static IEnumerable<Share> ListShares(DiscoveryChain chain, ChainNode node) =>
         node.Splits is { Count: > 0 } splits
             ? splits.Select(it => new Share(chain.GetCluster(chain.GetNode(it.NextNode)), it.Weight, it.Definition))
             : [new Share(chain.GetCluster(node), 100, null)];
 
     /// <summary>Returns a route's hash policies. The list is empty unless the load balancer is hash-based.</summary>
-    public static IEnumerable<RouteAction.Types.HashPolicy> HashesOf(LoadBalancer? balancer) =>
+    public static IEnumerable<RouteAction.Types.HashPolicy> BuildHashPolicies(LoadBalancer? balancer) =>
         balancer?.IsHashBased() == true
-            ? (balancer.HashPolicies ?? []).Select(HashOf).OfType<RouteAction.Types.HashPolicy>()
+            ? (balancer.HashPolicies ?? []).Select(BuildHashPolicy).OfType<RouteAction.Types.HashPolicy>()
             : [];
 
-    public static WeightedCluster SplitsOf(IReadOnlyList<Share> splits)
+    public static WeightedCluster BuildSplits(IReadOnlyList<Share> splits)
     {
         // Uses 32-bit floats and truncates, as in Consul. A single weight may be negative or above 100.
         var weights = splits.Select(static split => Math.Clamp((long)(split.Weight * 100f), 0, WeightsTotal)).ToArray();
@@ -205,7 +205,7 @@ internal static class ChainRoutes
         };
     }
 
-    private static RouteAction.Types.HashPolicy? HashOf(HashPolicy policy)
+    private static RouteAction.Types.HashPolicy? BuildHashPolicy(HashPolicy policy)
     {
         var cookie = policy.CookieConfig;
         RouteAction.Types.HashPolicy? hash = policy switch
@@ -228,7 +228,7 @@ internal static class ChainRoutes
         return hash;
     }
 
-    private static RetryPolicy? RetriesOf(ServiceRouteDestination destination)
+    private static RetryPolicy? BuildRetries(ServiceRouteDestination destination)
     {
         List<string> conditions = [.. destination.RetryOn ?? []];
         if (destination.RetryOnConnectFailure && !conditions.Contains("connect-failure"))

@@ -35,7 +35,7 @@ internal static class Clusters
     /// <summary>
     /// Creates the cluster for a mesh service. Panic mode is disabled, so unhealthy instances never get traffic.
     /// </summary>
-    public static Cluster OfService(string name, GoDuration connectTimeout, GoDuration fetchTimeout)
+    public static Cluster ForService(string name, GoDuration connectTimeout, GoDuration fetchTimeout)
     {
         var cluster = Discovered(name, connectTimeout, fetchTimeout);
         cluster.AltStatName = name;
@@ -73,7 +73,7 @@ internal static class Clusters
         };
 
     /// <summary>A cluster that connects to the address which the application has called.</summary>
-    public static Cluster OfOriginalDestination(string name, GoDuration connectTimeout) =>
+    public static Cluster ForOriginalDestination(string name, GoDuration connectTimeout) =>
         new()
         {
             Name = name,

@@ -44,7 +44,7 @@ internal static class EnvoyJson
 
     /// <summary>Parses an untyped JSON object.</summary>
     /// <exception cref="RenderException">The text is not a JSON object.</exception>
-    public static Struct ObjectOf(string json)
+    public static Struct ParseObject(string json)
     {
         try
         {

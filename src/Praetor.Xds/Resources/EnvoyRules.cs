@@ -50,7 +50,7 @@ internal static class EnvoyRules
                 return null;
         }
 
-        var rules = Known.GetOrAdd(message.Descriptor, RulesOf);
+        var rules = Known.GetOrAdd(message.Descriptor, ReadRules);
         foreach (var (oneof, isRequired) in rules.Oneofs)
         {
             var set = oneof.Accessor.GetCaseFieldDescriptor(message);
@@ -75,7 +75,7 @@ internal static class EnvoyRules
         return UnwrittenRules.Validate(message);
     }
 
-    private static MessageRules RulesOf(MessageDescriptor type)
+    private static MessageRules ReadRules(MessageDescriptor type)
     {
         var fields = type
             .Fields.InDeclarationOrder()

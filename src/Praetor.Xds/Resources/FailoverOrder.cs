@@ -14,7 +14,7 @@ internal static class FailoverOrder
     /// With <c>order-by-locality</c>, targets in the proxy's region come first, then targets in the policy's regions in
     /// their listed order, and then the rest.
     /// </summary>
-    public static IEnumerable<string> Of(
+    public static IEnumerable<string> Sort(
         RenderContext context,
         DiscoveryChain chain,
         ChainFailover? failover,
@@ -34,14 +34,14 @@ internal static class FailoverOrder
             ranks.TryAdd(region, ranks.Count);
         }
 
-        return targets.OrderBy(id => ranks.GetValueOrDefault(RegionOf(context, chain.GetTarget(id)), ranks.Count));
+        return targets.OrderBy(id => ranks.GetValueOrDefault(FindRegion(context, chain.GetTarget(id)), ranks.Count));
     }
 
-    private static string RegionOf(RenderContext context, ChainTarget target) =>
+    private static string FindRegion(RenderContext context, ChainTarget target) =>
         (
             target.Peer.Length > 0
                 ? target.Locality?.Region
-                : context.Read(new MainRegion(UpstreamClusters.InstancesOf(target, context.AgentSettings)))
+                : context.Read(new MainRegion(UpstreamClusters.BuildInstancesQuery(target, context.AgentSettings)))
         ) ?? "";
 
     /// <summary>

@@ -25,7 +25,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             null or "" => false,
             bool flag => flag,
             string text when bool.TryParse(text, out var flag) => flag,
-            var value when NumberOf(value) is { } number => number != 0,
+            var value when ToNumber(value) is { } number => number != 0,
             _ => Unusable<bool>(key, "true or false"),
         };
 
@@ -73,7 +73,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
     }
 
     /// <summary>Converts a number, or a string that holds an integer. Returns null for other values.</summary>
-    public static decimal? NumberOf(object value) =>
+    public static decimal? ToNumber(object value) =>
         value switch
         {
             int number => number,
@@ -100,7 +100,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
         Find(key) switch
         {
             null or "" => null,
-            var value when NumberOf(value) is { } number && number >= 0 && number <= max => (long)number,
+            var value when ToNumber(value) is { } number && number >= 0 && number <= max => (long)number,
             _ => Unusable<long?>(key, "a number that is neither negative nor too large"),
         };
 

@@ -35,7 +35,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// <inheritdoc cref="NodeKey.TextLength"/>
     public long TextLength => TracingJson.Length + new AccessLogSink(Logs).TextLength;
 
-    public static ListenerStyle Of(ConnectProxyConfig proxy, FreeSettings settings) =>
+    public static ListenerStyle FromProxy(ConnectProxyConfig proxy, FreeSettings settings) =>
         new(
             proxy.AccessLogs,
             settings.Text("envoy_listener_tracing_json"),
@@ -54,7 +54,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             Name = FormatName(name, address),
             Address = address,
             TrafficDirection = direction,
-            AccessLog = { AccessLogSink.OfListener(context, Logs) },
+            AccessLog = { AccessLogSink.ForListener(context, Logs) },
         };
 
     /// <summary>Returns the whole name of a listener, such as <c>db:127.0.0.1:9191</c>.</summary>
@@ -69,9 +69,9 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             "envoy.filters.network.tcp_proxy",
             new TcpProxy
             {
-                StatPrefix = StatPrefixOf(statPrefix),
+                StatPrefix = ToStatPrefix(statPrefix),
                 Cluster = cluster,
-                AccessLog = { AccessLogSink.OfFilter(context, Logs) },
+                AccessLog = { AccessLogSink.ForFilter(context, Logs) },
             }
         );
 
@@ -88,7 +88,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     ) =>
         new()
         {
-            StatPrefix = StatPrefixOf(statPrefix),
+            StatPrefix = ToStatPrefix(statPrefix),
             HttpFilters =
             {
                 protocol == "grpc" ? GrpcFilters() : [],
@@ -101,7 +101,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
                 (TracingJson.Length > 0 ? context.Read(new UsersTracing(TracingJson)) : null)
                 ?? new Tracing { RandomSampling = new() },
             Http2ProtocolOptions = protocol is "http2" or "grpc" ? new Http2ProtocolOptions() : null,
-            AccessLog = { AccessLogSink.OfFilter(context, Logs) },
+            AccessLog = { AccessLogSink.ForFilter(context, Logs) },
             MaxRequestHeadersKb = HeadersKiB,
             UpgradeConfigs = { new HttpConnectionManager.Types.UpgradeConfig { UpgradeType = "websocket" } },
         };
@@ -163,7 +163,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 
     /// <summary>Creates the listener filter that lets filter chains match the SNI.</summary>
     public static ListenerFilter TlsInspector() =>
-        ListenerFilterOf(
+        BuildListenerFilter(
             "envoy.filters.listener.tls_inspector",
             new Envoy.Extensions.Filters.Listener.TlsInspector.V3.TlsInspector()
         );
@@ -172,10 +172,10 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// Returns the configuration for <c>exact_balance</c>, which spreads connections evenly over Envoy's threads.
     /// Returns null for any other setting.
     /// </summary>
-    public static Listener.Types.ConnectionBalanceConfig? BalanceOf(string setting) =>
+    public static Listener.Types.ConnectionBalanceConfig? BuildBalance(string setting) =>
         setting == "exact_balance" ? new() { ExactBalance = new() } : null;
 
-    public static IEnumerable<FilterChain> ChainsOf(Listener listener) =>
+    public static IEnumerable<FilterChain> ListChains(Listener listener) =>
         listener.DefaultFilterChain is { } other ? listener.FilterChains.Append(other) : listener.FilterChains;
 
     /// <summary>Returns a filter chain's HTTP connection manager, or null if it has none.</summary>
@@ -186,7 +186,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// Returns every filter list that a request can pass through. An upgrade with its own filters bypasses the main
     /// list.
     /// </summary>
-    public static IEnumerable<RepeatedField<HttpFilter>> FilterListsOf(HttpConnectionManager manager) =>
+    public static IEnumerable<RepeatedField<HttpFilter>> ListFilterLists(HttpConnectionManager manager) =>
         manager
             .UpgradeConfigs.Select(static it => it.Filters)
             .Where(static it => it.Count > 0)
@@ -198,7 +198,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     public static HttpFilter CreateHttpFilter(string name, IMessage config) =>
         new() { Name = name, TypedConfig = Basics.Pack(config) };
 
-    public static ListenerFilter ListenerFilterOf(string name, IMessage config) =>
+    public static ListenerFilter BuildListenerFilter(string name, IMessage config) =>
         new() { Name = name, TypedConfig = Basics.Pack(config) };
 
     private static HttpFilter[] GrpcFilters() =>
@@ -214,7 +214,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         ];
 
     /// <summary>A colon would end the name of a metric in statsd.</summary>
-    private static string StatPrefixOf(string name) => name.Replace(':', '_');
+    private static string ToStatPrefix(string name) => name.Replace(':', '_');
 
     private sealed record UsersTracing(string Json) : Derived<Tracing>
     {

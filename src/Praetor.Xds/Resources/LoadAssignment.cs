@@ -77,7 +77,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
             // Consul ignores the health of the gateways between datacenters, but not of the gateways of peers.
             var isHealthy =
                 isAnyHealthy && (IsHealthy(instance) || (Gateways is not null && Query is not ImportedInstancesQuery));
-            endpoints.Add((distance, EndpointOf(instance, isHealthy)));
+            endpoints.Add((distance, BuildEndpoint(instance, isHealthy)));
         }
 
         // Envoy requires consecutive priorities.
@@ -113,7 +113,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         instance.Weight > 0
         && (OnlyPassing ? instance.Health == HealthStatus.Passing : instance.Health != HealthStatus.Critical);
 
-    public static LbEndpoint EndpointOf(Instance instance, bool isHealthy) =>
+    public static LbEndpoint BuildEndpoint(Instance instance, bool isHealthy) =>
         new()
         {
             Endpoint = new Endpoint { Address = Basics.CreateAddress(instance.Host, instance.Port) },

@@ -36,7 +36,7 @@ internal static class Matchers
         );
 
     /// <summary>Returns a matcher for each header in order, followed by one matcher for the HTTP methods.</summary>
-    public static IEnumerable<HeaderMatcher> HeadersOf(
+    public static IEnumerable<HeaderMatcher> BuildHeaders(
         IReadOnlyList<HeaderMatch>? headers,
         IReadOnlyList<string>? methods,
         RenderBudget budget
@@ -44,7 +44,7 @@ internal static class Matchers
     {
         foreach (var header in headers ?? [])
         {
-            yield return HeaderOf(header, budget);
+            yield return BuildHeader(header, budget);
         }
 
         if (methods is { Count: > 0 })
@@ -58,12 +58,12 @@ internal static class Matchers
     }
 
     /// <summary>Uses Envoy's older fields where possible, as Consul 1.16 does.</summary>
-    private static HeaderMatcher HeaderOf(HeaderMatch header, RenderBudget budget)
+    private static HeaderMatcher BuildHeader(HeaderMatch header, RenderBudget budget)
     {
         HeaderMatcher matcher = header switch
         {
             { Regex.Length: > 0 } => new() { SafeRegexMatch = UsersPattern(header.Regex, budget) },
-            { Present: false, IgnoreCase: true } or { Contains.Length: > 0 } => new() { StringMatch = TextOf(header) },
+            { Present: false, IgnoreCase: true } or { Contains.Length: > 0 } => new() { StringMatch = BuildTextMatcher(header) },
             { Exact.Length: > 0 } => new() { ExactMatch = header.Exact },
             { Prefix.Length: > 0 } => new() { PrefixMatch = header.Prefix },
             { Suffix.Length: > 0 } => new() { SuffixMatch = header.Suffix },
@@ -73,7 +73,7 @@ internal static class Matchers
         return matcher;
     }
 
-    private static StringMatcher TextOf(HeaderMatch header)
+    private static StringMatcher BuildTextMatcher(HeaderMatch header)
     {
         StringMatcher matcher = header switch
         {

@@ -33,7 +33,7 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     /// Returns a mesh gateway's identity, or null while an input is missing. If the token may not get the leaf
     /// certificate, the gateway continues without it.
     /// </summary>
-    public static MeshIdentity? OfMeshGateway(RenderContext renderContext) =>
+    public static MeshIdentity? FindForMeshGateway(RenderContext renderContext) =>
         (
             renderContext.Read(new MeshGatewayLeafQuery()),
             renderContext.Require(new RootsQuery()),
@@ -123,31 +123,31 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     /// <summary>
     /// Converts the TLS versions and cipher suites of a config entry. Empty values select Envoy's defaults.
     /// </summary>
-    public static TlsParameters ParametersOf(string versionMin, string versionMax, IReadOnlyList<string>? suites) =>
+    public static TlsParameters BuildParameters(string versionMin, string versionMax, IReadOnlyList<string>? suites) =>
         new()
         {
-            TlsMinimumProtocolVersion = VersionOf(versionMin),
-            TlsMaximumProtocolVersion = VersionOf(versionMax),
-            CipherSuites = { (suites ?? []).Select(CipherSuiteNames.OpenSslNameOf) },
+            TlsMinimumProtocolVersion = ParseVersion(versionMin),
+            TlsMaximumProtocolVersion = ParseVersion(versionMax),
+            CipherSuites = { (suites ?? []).Select(CipherSuiteNames.ToOpenSslName) },
         };
 
     /// <summary>
     /// Creates a TLS context with the leaf and root certificates. It uses the given parameters instead of the
     /// <c>mesh</c> config entry.
     /// </summary>
-    public CommonTlsContext ContextOf(TlsParameters parameters) =>
+    public CommonTlsContext BuildContext(TlsParameters parameters) =>
         new()
         {
             TlsParams = parameters,
-            TlsCertificates = { InlineOf((Leaf.CertPEM, Leaf.PrivateKeyPEM)) },
+            TlsCertificates = { BuildInlineCertificate((Leaf.CertPEM, Leaf.PrivateKeyPEM)) },
             ValidationContext = new CertificateValidationContext { TrustedCa = Basics.Inline(Roots.Pem) },
         };
 
-    public static TlsCertificate InlineOf((string Certificate, string Key) pem) =>
-        new() { CertificateChain = PemOf(pem.Certificate), PrivateKey = PemOf(pem.Key) };
+    public static TlsCertificate BuildInlineCertificate((string Certificate, string Key) pem) =>
+        new() { CertificateChain = ToInlinePem(pem.Certificate), PrivateKey = ToInlinePem(pem.Key) };
 
     /// <summary>A certificate that the proxy reads from its own disk.</summary>
-    public static TlsCertificate FilesOf((string Certificate, string Key) paths) =>
+    public static TlsCertificate BuildFileCertificate((string Certificate, string Key) paths) =>
         new()
         {
             CertificateChain = new DataSource { Filename = paths.Certificate },
@@ -155,13 +155,13 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
         };
 
     private CommonTlsContext Common(MeshTlsParameters? parameters) =>
-        ContextOf(
-            ParametersOf(parameters?.TlsMinVersion ?? "", parameters?.TlsMaxVersion ?? "", parameters?.CipherSuites)
+        BuildContext(
+            BuildParameters(parameters?.TlsMinVersion ?? "", parameters?.TlsMaxVersion ?? "", parameters?.CipherSuites)
         );
 
-    private static DataSource PemOf(string pem) => Basics.Inline(pem.EndsWith('\n') ? pem : pem + "\n");
+    private static DataSource ToInlinePem(string pem) => Basics.Inline(pem.EndsWith('\n') ? pem : pem + "\n");
 
-    private static TlsParameters.Types.TlsProtocol VersionOf(string name) =>
+    private static TlsParameters.Types.TlsProtocol ParseVersion(string name) =>
         name switch
         {
             "TLSv1_0" => TlsParameters.Types.TlsProtocol.Tlsv10,

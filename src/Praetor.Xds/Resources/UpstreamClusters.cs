@@ -39,8 +39,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     public override long TextLength => Upstream.TextLength;
 
     /// <summary>Finds the instances of a target of a chain.</summary>
-    public static MeshInstancesQuery InstancesOf(ChainTarget target, AgentSettings agentSettings) =>
-        new(target.Service, InstancesQuery.DatacenterOf(target.Datacenter, agentSettings), target.Subset.Filter);
+    public static MeshInstancesQuery BuildInstancesQuery(ChainTarget target, AgentSettings agentSettings) =>
+        new(target.Service, InstancesQuery.NormalizeDatacenter(target.Datacenter, agentSettings), target.Subset.Filter);
 
     protected override ResourceSet? Render(RenderContext context)
     {
@@ -54,7 +54,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         var needsTls = !IsExported || Protocols.IsHttp(chain?.Protocol ?? "");
         var identity =
             !needsTls ? null
-            : IsExported ? MeshIdentity.OfMeshGateway(context)
+            : IsExported ? MeshIdentity.FindForMeshGateway(context)
             : MeshIdentity.Find(context, Caller);
         if ((needsTls && identity is null) || (chain, found, import) is (null, null, null))
         {
@@ -90,7 +90,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         if (cluster is null)
         {
             cluster = Clusters
-                .OfService(import.Cluster, Upstream.ConnectTimeout, FetchTimeout)
+                .ForService(import.Cluster, Upstream.ConnectTimeout, FetchTimeout)
                 .Limited(Upstream.Limits, Upstream.HealthCheck)
                 .Speaking(Upstream.ProtocolOr(import.Terms.Protocol));
             cluster.AltStatName = "";
@@ -107,7 +107,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             resources.Add(assignment);
         }
 
-        resources.Add(cluster.Secured(import.TlsOf(identity)));
+        resources.Add(cluster.Secured(import.BuildTls(identity)));
     }
 
     private void AddQuery(
@@ -119,7 +119,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     )
     {
         var datacenter = query.Datacenter.Length > 0 ? query.Datacenter : context.AgentSettings.Datacenter;
-        var name = ClusterOf(query, datacenter, identity.Roots);
+        var name = FormatClusterName(query, datacenter, identity.Roots);
         var cluster =
             UsersCluster(context, applies: true)
             ?? Clusters
@@ -131,7 +131,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     }
 
     /// <summary>The name of the cluster of a prepared query.</summary>
-    public static string ClusterOf(PreparedInstancesQuery query, string datacenter, TrustRoots roots) =>
+    public static string FormatClusterName(PreparedInstancesQuery query, string datacenter, TrustRoots roots) =>
         $"{query.Name}.default.{datacenter}.query.{roots.TrustDomain}";
 
     /// <summary>
@@ -150,7 +150,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         IReadOnlyList<string> ids =
         [
             step.Resolver.Target,
-            .. FailoverOrder.Of(context, chain, step.Resolver.Failover, Place),
+            .. FailoverOrder.Sort(context, chain, step.Resolver.Failover, Place),
         ];
         var members = new List<string>();
         resources.TrafficKey = Upstream.TrafficKey with { Target = chain.GetTarget(step.Resolver.Target).Service };
@@ -161,7 +161,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             var cluster =
                 UsersCluster(context, applies: chain.Default)
                 ?? Clusters
-                    .OfService(member, step.Resolver.ConnectTimeout, FetchTimeout)
+                    .ForService(member, step.Resolver.ConnectTimeout, FetchTimeout)
                     .Limited(Upstream.Limits, Upstream.HealthCheck)
                     .Balanced(step.Node.LoadBalancer)
                     .Speaking(Upstream.ProtocolOr(chain.Protocol));
@@ -206,10 +206,10 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
         if (target.Peer.Length == 0)
         {
-            cluster.TransportSocket = identity is null ? null : TlsOf(target, identity);
-            assignment = AssignmentOf(cluster.Name, target, context.AgentSettings) with
+            cluster.TransportSocket = identity is null ? null : BuildTls(target, identity);
+            assignment = BuildAssignment(cluster.Name, target, context.AgentSettings) with
             {
-                Near = NearOf(context, target),
+                Near = FindPreferredPlace(context, target),
             };
         }
         else if (
@@ -217,7 +217,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             && context.Read(new ImportedService(new(target.Service, target.Peer))) is { } import
         )
         {
-            cluster.TransportSocket = import.TlsOf(identity);
+            cluster.TransportSocket = import.BuildTls(identity);
             assignment = import.Connect(context, cluster, target.MeshGateway.Mode);
         }
         else
@@ -238,7 +238,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     /// Returns null unless the target prioritizes by locality, so that proxies in all localities can share the load
     /// assignment.
     /// </summary>
-    private Place? NearOf(RenderContext context, ChainTarget target)
+    private Place? FindPreferredPlace(RenderContext context, ChainTarget target)
     {
         var isWanted = target.PrioritizeByLocality?.Mode == "failover";
         if (isWanted && Place == Place.Unknown)
@@ -261,7 +261,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         return Upstream.ClusterJson.Length > 0 && applies ? EnvoyJson.Parse<Cluster>(Upstream.ClusterJson) : null;
     }
 
-    private static TransportSocket TlsOf(ChainTarget target, MeshIdentity identity) =>
+    private static TransportSocket BuildTls(ChainTarget target, MeshIdentity identity) =>
         identity.Outgoing(
             target.Sni,
             identity.GetId(target.Service, target.Datacenter) with
@@ -271,8 +271,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             }
         );
 
-    private static LoadAssignment AssignmentOf(string cluster, ChainTarget target, AgentSettings agentSettings) =>
-        new(cluster, InstancesOf(target, agentSettings))
+    private static LoadAssignment BuildAssignment(string cluster, ChainTarget target, AgentSettings agentSettings) =>
+        new(cluster, BuildInstancesQuery(target, agentSettings))
         {
             OnlyPassing = target.Subset.OnlyPassing,
             Gateways =

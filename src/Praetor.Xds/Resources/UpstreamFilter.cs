@@ -29,12 +29,12 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var routes = new ResourceSet(context.Budget) { TrafficKey = Upstream.TrafficKey };
         var filter = (Upstream.Chain, Upstream.Query) switch
         {
-            (not null, _) when ValidChain.Read(context, Upstream) is { } chain => OfChain(context, chain, routes),
+            (not null, _) when ValidChain.Read(context, Upstream) is { } chain => BuildForChain(context, chain, routes),
             (_, { } query) when context.Require(new RootsQuery()) is { } roots => ToCluster(
                 context,
                 ("upstream", Upstream.Name),
                 Upstream.Protocol,
-                UpstreamClusters.ClusterOf(
+                UpstreamClusters.FormatClusterName(
                     query,
                     query.Datacenter.Length > 0 ? query.Datacenter : context.AgentSettings.Datacenter,
                     roots
@@ -59,7 +59,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
     /// <summary>
     /// Routes from config entries are a separate RDS resource, so that changing them does not drain the listener.
     /// </summary>
-    private Filter OfChain(RenderContext context, DiscoveryChain chain, ResourceSet routes)
+    private Filter BuildForChain(RenderContext context, DiscoveryChain chain, ResourceSet routes)
     {
         var protocol = Upstream.ProtocolOr(chain.Protocol);
         if (chain.Default || !Protocols.IsHttp(protocol))
@@ -75,7 +75,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var configuration = ChainRoutes.ForAllHosts(
             Upstream.Name,
             Upstream.Name,
-            ChainRoutes.Of(chain, context.Budget)
+            ChainRoutes.Build(chain, context.Budget)
         );
         configuration.ValidateClusters = ChainRoutes.ValidatesClusters(context);
         routes.Add(configuration);

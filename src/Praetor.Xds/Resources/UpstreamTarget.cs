@@ -64,11 +64,11 @@ internal sealed record UpstreamTarget(string Name)
     /// <param name="context">Provides the agent's settings and collects notes.</param>
     /// <param name="upstream">The registered upstream.</param>
     /// <param name="gateway">The proxy's mesh gateway mode, which the upstream may override.</param>
-    public static UpstreamTarget Of(RenderContext context, Upstream upstream, MeshGatewayConfig gateway)
+    public static UpstreamTarget Create(RenderContext context, Upstream upstream, MeshGatewayConfig gateway)
     {
         var settings = new FreeSettings(upstream.Config, context);
         var isQuery = upstream.DestinationType == "prepared_query";
-        var datacenter = InstancesQuery.DatacenterOf(upstream.Datacenter, context.AgentSettings);
+        var datacenter = InstancesQuery.NormalizeDatacenter(upstream.Datacenter, context.AgentSettings);
         var protocol = NameCase.Lower(settings.Text("protocol"));
         var timeout = settings.Milliseconds("connect_timeout_ms") ?? default;
         var mode = upstream.MeshGateway.Mode.Length > 0 ? upstream.MeshGateway.Mode : gateway.Mode;
@@ -94,8 +94,8 @@ internal sealed record UpstreamTarget(string Name)
             Query = isQuery ? new PreparedInstancesQuery(upstream.DestinationName, datacenter) : null,
             Protocol = protocol,
             ConnectTimeout = timeout,
-            Limits = LimitsOf(settings.Map("limits")),
-            HealthCheck = HealthCheckOf(settings.Map("passive_health_check")),
+            Limits = ReadLimits(settings.Map("limits")),
+            HealthCheck = ReadHealthCheck(settings.Map("passive_health_check")),
             ClusterJson = settings.Text("envoy_cluster_json"),
             RenamedServices = context.RenamedServices,
         };
@@ -104,7 +104,7 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>Returns the upstream's protocol override, or else the given protocol.</summary>
     public string ProtocolOr(string ofChain) => Protocol.Length > 0 ? Protocol : ofChain;
 
-    private static UpstreamLimits? LimitsOf(FreeSettings limits) =>
+    private static UpstreamLimits? ReadLimits(FreeSettings limits) =>
         !limits.IsPresent
             ? null
             : new UpstreamLimits
@@ -114,7 +114,7 @@ internal sealed record UpstreamTarget(string Name)
                 MaxConcurrentRequests = limits.Number("max_concurrent_requests"),
             };
 
-    private static PassiveHealthCheck? HealthCheckOf(FreeSettings check) =>
+    private static PassiveHealthCheck? ReadHealthCheck(FreeSettings check) =>
         !check.IsPresent
             ? null
             : new PassiveHealthCheck

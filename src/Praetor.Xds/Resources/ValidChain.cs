@@ -38,7 +38,7 @@ internal sealed record ValidChain(UpstreamTarget Upstream) : Derived<DiscoveryCh
         {
             // These routes are dropped again, so they do not count for the size of this node.
             var budget = new RenderBudget(BytesMax);
-            var routes = ChainRoutes.ForAllHosts(Upstream.Name, Upstream.Name, ChainRoutes.Of(chain, budget));
+            var routes = ChainRoutes.ForAllHosts(Upstream.Name, Upstream.Name, ChainRoutes.Build(chain, budget));
             budget.Charge(routes.CalculateSize());
             EnvoyRules.Checked(routes);
         }

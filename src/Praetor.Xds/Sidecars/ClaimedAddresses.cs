@@ -76,18 +76,18 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derive
             .. from target in targets.Values.OrderBy(static it => it.ID, StringComparer.Ordinal)
             where target is { Peer: "", External: false } && target.Datacenter == context.AgentSettings.Datacenter
             let claimed = context.Read(
-                new ClaimedAddresses(UpstreamClusters.InstancesOf(target, context.AgentSettings))
+                new ClaimedAddresses(UpstreamClusters.BuildInstancesQuery(target, context.AgentSettings))
             )
             where claimed is not null
             select new TargetClaims(
                 target.Service,
                 target.Service == chain.ServiceName ? claimed : claimed with { Virtual = [] },
-                claimed.Direct.Count > 0 ? DirectClusterOf(context, target) : null
+                claimed.Direct.Count > 0 ? BuildDirectCluster(context, target) : null
             ),
         ];
     }
 
-    private ResourceSet? DirectClusterOf(RenderContext context, ChainTarget target)
+    private ResourceSet? BuildDirectCluster(RenderContext context, ChainTarget target)
     {
         if (MeshIdentity.Find(context, Caller) is not { } identity)
         {
@@ -97,7 +97,7 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derive
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(target.Service) };
         var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
         var tls = identity.Outgoing(sni, identity.GetId(target.Service, target.Datacenter));
-        resources.Add(Clusters.OfOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
+        resources.Add(Clusters.ForOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
         return resources;
     }
 }

@@ -34,7 +34,7 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
     /// <summary>
     /// Returns the cluster name for one address. The terminating gateway matches the same name as the SNI.
     /// </summary>
-    public static string ClusterOf(string service, string address, string datacenter, TrustRoots roots) =>
+    public static string FormatClusterName(string service, string address, string datacenter, TrustRoots roots) =>
         $"destination.{address.Replace('.', '-').Replace(':', '-')}.{service}.default.{datacenter}.internal.{roots.TrustDomain}";
 
     /// <summary>Returns the virtual host for one address of an HTTP destination.</summary>
@@ -68,7 +68,7 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
         );
         foreach (var address in (destination.Addresses ?? []).Distinct(StringComparer.Ordinal))
         {
-            var name = ClusterOf(Service, address, context.AgentSettings.Datacenter, identity.Roots);
+            var name = FormatClusterName(Service, address, context.AgentSettings.Datacenter, identity.Roots);
             if (resources[ResourceType.Cluster].ContainsKey(name))
             {
                 // The terminating gateway would send the traffic for this address to the earlier address.
@@ -85,7 +85,7 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
             }
 
             var tls = identity.Outgoing(name, identity.GetId(Service, context.AgentSettings.Datacenter));
-            resources.Add(Clusters.OfService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
+            resources.Add(Clusters.ForService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
             resources.Add(new LoadAssignment(name, new DestinationGatewaysQuery(Service)));
 
             // Normalize the address, so that duplicates between destinations are detected.

@@ -39,7 +39,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
 
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Inbound };
         resources.Add(listener, routes: []);
-        resources.Add(LocalClusterOf(settings, protocol));
+        resources.Add(BuildLocalCluster(settings, protocol));
         resources.TrafficKey = null;
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))
         {
@@ -56,7 +56,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         return resources;
     }
 
-    private Cluster LocalClusterOf(FreeSettings settings, string protocol)
+    private Cluster BuildLocalCluster(FreeSettings settings, string protocol)
     {
         if (settings.Text("envoy_local_cluster_json") is { Length: > 0 } json)
         {
@@ -73,7 +73,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         var cluster = Clusters.Static(
             name,
             Config.LocalServiceSocketPath.Length > 0
-                ? Basics.PipeOf(Config.LocalServiceSocketPath)
+                ? Basics.CreatePipe(Config.LocalServiceSocketPath)
                 : Basics.CreateAddress(
                     Config.LocalServiceAddress.Length > 0 ? Config.LocalServiceAddress : "127.0.0.1",
                     port

@@ -98,7 +98,7 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
             it.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway
         );
         var taken = neighbours
-            .SelectMany(PortsOf)
+            .SelectMany(ListPorts)
             .Concat(exposedChecks)
             .Concat([agent.Dns, agent.Http, agent.Https, agent.Grpc, agent.GrpcTls])
             .Concat([agent.SerfLan, agent.SerfWan, agent.Server])
@@ -107,11 +107,11 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
         return new NeighbourPorts(taken, hasGateway);
     }
 
-    private static IEnumerable<int> PortsOf(NodeService proxy) =>
+    private static IEnumerable<int> ListPorts(NodeService proxy) =>
         [
             proxy.Port,
             proxy.Proxy.LocalServicePort,
-            proxy.Proxy.Mode == CentralConfig.Transparent ? OutboundListener.PortOf(proxy.Proxy) : 0,
+            proxy.Proxy.Mode == CentralConfig.Transparent ? OutboundListener.GetPort(proxy.Proxy) : 0,
             .. (proxy.Proxy.Upstreams ?? []).Select(static it => it.LocalBindPort),
         ];
 }

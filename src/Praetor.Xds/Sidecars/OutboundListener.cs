@@ -39,9 +39,9 @@ internal sealed class OutboundListener(
     private readonly HashSet<(string Address, int Port)> _claimed = [];
 
     public static ListenerFilter OriginalDestination() =>
-        ListenerStyle.ListenerFilterOf("envoy.filters.listener.original_dst", new OriginalDst());
+        ListenerStyle.BuildListenerFilter("envoy.filters.listener.original_dst", new OriginalDst());
 
-    public static int PortOf(ConnectProxyConfig proxy) =>
+    public static int GetPort(ConnectProxyConfig proxy) =>
         proxy.TransparentProxy.OutboundListenerPort is not 0 and var port ? port : PortDefault;
 
     public static string FormatName(ConnectProxyConfig proxy) => ListenerStyle.FormatName(Name, CreateAddress(proxy));
@@ -57,7 +57,7 @@ internal sealed class OutboundListener(
         AddDestinations(destinations);
 
         var listener = style.NewListener(context, Name, CreateAddress(_config), TrafficDirection.Outbound);
-        listener.FilterChains.Add(_chains.OrderBy(static it => SortKeyOf(it.FilterChainMatch), StringComparer.Ordinal));
+        listener.FilterChains.Add(_chains.OrderBy(static it => GetSortKey(it.FilterChainMatch), StringComparer.Ordinal));
         listener.ListenerFilters.Add(OriginalDestination());
         if (_chains.Exists(static it => it.FilterChainMatch.ServerNames.Count > 0))
         {
@@ -66,7 +66,7 @@ internal sealed class OutboundListener(
 
         if (identity?.Mesh.TransparentProxy.MeshDestinationsOnly == false)
         {
-            resources.Add(Clusters.OfOriginalDestination(Passthrough, default));
+            resources.Add(Clusters.ForOriginalDestination(Passthrough, default));
             listener.DefaultFilterChain = new FilterChain
             {
                 Filters = { style.Tcp(context, $"upstream.{Passthrough}", Passthrough) },
@@ -79,7 +79,7 @@ internal sealed class OutboundListener(
         }
     }
 
-    private static Address CreateAddress(ConnectProxyConfig proxy) => Basics.CreateAddress("127.0.0.1", PortOf(proxy));
+    private static Address CreateAddress(ConnectProxyConfig proxy) => Basics.CreateAddress("127.0.0.1", GetPort(proxy));
 
     /// <summary>Adds the clusters of services, and claims the virtual IPs that the servers have given them.</summary>
     private List<Reached> Reach(IReadOnlyList<string> names)
@@ -96,7 +96,7 @@ internal sealed class OutboundListener(
             {
                 DestinationName = name,
             };
-            var target = UpstreamTarget.Of(context, upstream, _config.MeshGateway);
+            var target = UpstreamTarget.Create(context, upstream, _config.MeshGateway);
             var clusters = context.Read(
                 new UpstreamClusters(target, proxy.Identity, style.FetchTimeout) { Place = proxy.Place }
             );
@@ -139,7 +139,7 @@ internal sealed class OutboundListener(
             };
 
             // Ignore the protocol override, because the peer reports its service's protocol.
-            var target = UpstreamTarget.Of(context, upstream, _config.MeshGateway) with
+            var target = UpstreamTarget.Create(context, upstream, _config.MeshGateway) with
             {
                 Protocol = "",
             };
@@ -268,11 +268,11 @@ internal sealed class OutboundListener(
         {
             PrefixRanges =
             {
-                addresses.Select(Basics.RangeOf).OrderBy(static it => it.AddressPrefix, StringComparer.Ordinal),
+                addresses.Select(Basics.CreateHostRange).OrderBy(static it => it.AddressPrefix, StringComparer.Ordinal),
             },
         };
 
-    private static string SortKeyOf(FilterChainMatch match) =>
+    private static string GetSortKey(FilterChainMatch match) =>
         match.PrefixRanges.FirstOrDefault()?.AddressPrefix ?? match.ServerNames.FirstOrDefault("");
 
     /// <summary>A service whose clusters the proxy has, with the addresses that lead to it so far.</summary>

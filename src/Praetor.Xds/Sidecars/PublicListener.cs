@@ -41,7 +41,7 @@ internal sealed class PublicListener(
                 RequestRules =
                 {
                     ((string[])["trust-domain", "partition", "namespace", "datacenter", "service"]).Select(
-                        CallerRuleOf
+                        BuildCallerRule
                     ),
                 },
             }
@@ -49,7 +49,7 @@ internal sealed class PublicListener(
     );
 
     private readonly FreeSettings _settings = new(proxy.Service.Proxy.Config, context);
-    private readonly TrustedPeers _peers = TrustedPeers.Of(context, new CallerBundlesQuery(proxy.Identity));
+    private readonly TrustedPeers _peers = TrustedPeers.Read(context, new CallerBundlesQuery(proxy.Identity));
 
     /// <summary>Returns null while an input is missing.</summary>
     public Listener? At(string host)
@@ -64,7 +64,7 @@ internal sealed class PublicListener(
         }
 
         var tls = identity.Incoming(protocol, _peers);
-        foreach (var chain in ListenerStyle.ChainsOf(listener))
+        foreach (var chain in ListenerStyle.ListChains(listener))
         {
             chain.TransportSocket = tls;
         }
@@ -102,7 +102,7 @@ internal sealed class PublicListener(
             route.Route_.IdleTimeout = _settings.Milliseconds("local_idle_timeout_ms")?.ToDuration();
 
             // Rate limits follow the intentions, so that denied clients do not use up the limit.
-            var manager = ManagerOf([.. intentions, .. limits.Filters], mesh);
+            var manager = BuildManager([.. intentions, .. limits.Filters], mesh);
             var routes = ChainRoutes.ForAllHosts(Name, Name, limits.Before(route));
             CallerPatterns.KeepHeader(manager, routes, _peers);
             chain.Filters.Add(ListenerStyle.WithRoutes(manager, routes));
@@ -121,15 +121,15 @@ internal sealed class PublicListener(
         var port = _settings.Number("bind_port") is > 0 and var bound ? bound : proxy.Service.Port;
         var address =
             port == 0 && proxy.Service.SocketPath.Length > 0
-                ? Basics.PipeOf(proxy.Service.SocketPath)
+                ? Basics.CreatePipe(proxy.Service.SocketPath)
                 : Basics.CreateAddress(host, port);
         var listener = style.NewListener(context, Name, address, TrafficDirection.Inbound);
         listener.FilterChains.Add(chain);
-        listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(_settings.Text("balance_inbound_connections"));
+        listener.ConnectionBalanceConfig = ListenerStyle.BuildBalance(_settings.Text("balance_inbound_connections"));
         return listener;
     }
 
-    private HttpConnectionManager ManagerOf(IReadOnlyList<HttpFilter> filters, MeshConfig mesh)
+    private HttpConnectionManager BuildManager(IReadOnlyList<HttpFilter> filters, MeshConfig mesh)
     {
         var forwardsCaller = protocol != "grpc" && mesh.Http?.SanitizeXForwardedClientCert != true;
         var manager = style.Http(
@@ -153,14 +153,14 @@ internal sealed class PublicListener(
     /// </summary>
     private Listener? Users(Listener listener, MeshConfig? mesh)
     {
-        foreach (var chain in ListenerStyle.ChainsOf(listener))
+        foreach (var chain in ListenerStyle.ListChains(listener))
         {
             var filter = ListenerStyle.ManagerIn(chain);
             var manager = filter?.TypedConfig.Unpack<HttpConnectionManager>();
             if (manager is not null && Protocols.IsHttp(protocol))
             {
                 CallerPatterns.KeepHeader(manager, manager.RouteConfig, _peers);
-                foreach (var filters in ListenerStyle.FilterListsOf(manager))
+                foreach (var filters in ListenerStyle.ListFilterLists(manager))
                 {
                     // Read the intentions again for each filter list, so that the budget counts every copy.
                     var intentions = context.Require(new RequestIntentions(proxy.Identity, _peers)) ?? [];
@@ -196,7 +196,7 @@ internal sealed class PublicListener(
         listener.ListenerFilters.Add(OutboundListener.OriginalDestination());
     }
 
-    private static HeaderToMetadata.Types.Rule CallerRuleOf(string key, int index) =>
+    private static HeaderToMetadata.Types.Rule BuildCallerRule(string key, int index) =>
         new()
         {
             Header = CallerPatterns.HeaderName,

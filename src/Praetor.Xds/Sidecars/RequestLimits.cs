@@ -53,7 +53,7 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
         {
             try
             {
-                routes.Add(RouteOf(limit, context.Budget));
+                routes.Add(BuildRoute(limit, context.Budget));
             }
             catch (RenderException fault)
             {
@@ -61,14 +61,14 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
             }
         }
 
-        var filter = BucketOf((limits.RequestsPerSecond, limits.RequestsMaxBurst));
+        var filter = BuildBucket((limits.RequestsPerSecond, limits.RequestsMaxBurst));
         return new Buckets([ListenerStyle.CreateHttpFilter(FilterName, filter)], routes);
     }
 
     protected override bool IsSameValue(Buckets before, Buckets after) =>
         before.Filters.SequenceEqual(after.Filters) && before.Routes.SequenceEqual(after.Routes);
 
-    private static Route RouteOf(RouteRateLimits limit, RenderBudget budget)
+    private static Route BuildRoute(RouteRateLimits limit, RenderBudget budget)
     {
         RouteMatch match = limit switch
         {
@@ -81,7 +81,7 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
             Match = EnvoyRules.Checked(match),
             TypedPerFilterConfig =
             {
-                [FilterName] = Basics.Pack(BucketOf((limit.RequestsPerSecond, limit.RequestsMaxBurst))),
+                [FilterName] = Basics.Pack(BuildBucket((limit.RequestsPerSecond, limit.RequestsMaxBurst))),
             },
         };
         budget.Charge(route.CalculateSize());
@@ -89,7 +89,7 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
     }
 
     /// <summary>Creates a rate limit. If the rate is unset, only routes with their own rate are limited.</summary>
-    private static LocalRateLimit BucketOf((int Rate, int Burst) limit) =>
+    private static LocalRateLimit BuildBucket((int Rate, int Burst) limit) =>
         limit.Rate <= 0
             ? new() { StatPrefix = StatPrefix }
             : new()

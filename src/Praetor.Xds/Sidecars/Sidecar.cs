@@ -28,14 +28,14 @@ internal static class Sidecar
     {
         var proxy = registration.Service.Proxy;
         var settings = new FreeSettings(proxy.Config, context);
-        var style = ListenerStyle.Of(proxy, settings);
+        var style = ListenerStyle.FromProxy(proxy, settings);
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Outbound };
         resources.Add(context.Require(new Inbound(registration, style)));
         resources.Add(context.Read(new JwtProviders())?.Clusters);
 
         foreach (var upstream in (proxy.Upstreams ?? []).Where(static it => !it.CentrallyConfigured))
         {
-            Add(UpstreamListener.Of(context, upstream, proxy.MeshGateway, style));
+            Add(UpstreamListener.Create(context, upstream, proxy.MeshGateway, style));
         }
 
         if (TelemetrySocket.GetDirectory(settings.Text) is { } directory && registration.Identity != Collector)
@@ -49,7 +49,7 @@ internal static class Sidecar
             Add(
                 new UpstreamListener(target, style)
                 {
-                    SocketPath = TelemetrySocket.PathOf(directory, registration.Service.ID),
+                    SocketPath = TelemetrySocket.BuildPath(directory, registration.Service.ID),
                 }
             );
         }

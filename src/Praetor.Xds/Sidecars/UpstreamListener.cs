@@ -35,7 +35,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     public override bool IsCommon => true;
 
-    public static UpstreamListener Of(
+    public static UpstreamListener Create(
         RenderContext context,
         Upstream upstream,
         MeshGatewayConfig gateway,
@@ -43,7 +43,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
     )
     {
         var settings = new FreeSettings(upstream.Config, context);
-        return new(UpstreamTarget.Of(context, upstream, gateway), style)
+        return new(UpstreamTarget.Create(context, upstream, gateway), style)
         {
             Host = upstream.LocalBindAddress,
             Port = upstream.LocalBindPort,
@@ -94,7 +94,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
         var listener = Style.NewListener(context, Upstream.Name, CreateAddress(), TrafficDirection.Outbound);
         listener.FilterChains.Add(new FilterChain { Filters = { filter.Filter } });
-        listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(Balance);
+        listener.ConnectionBalanceConfig = ListenerStyle.BuildBalance(Balance);
         resources.Add(listener, filter.RouteNames);
         resources.Add(filter.Routes);
         return resources;
@@ -102,7 +102,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     private Address CreateAddress() =>
         Port == 0 && SocketPath.Length > 0
-            ? Basics.PipeOf(SocketPath, Mode())
+            ? Basics.CreatePipe(SocketPath, Mode())
             : Basics.CreateAddress(Host.Length > 0 ? Host : "127.0.0.1", Port);
 
     /// <summary>An invalid mode is an error, because the default mode might let more users connect.</summary>

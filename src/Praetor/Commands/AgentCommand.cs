@@ -32,7 +32,7 @@ internal sealed class AgentCommand : ICommand
     private static readonly TimeSpan LogCheckInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LogHangMax = TimeSpan.FromSeconds(10);
 
-    public string Help => CommandHelp.Of("praetor agent [options]", Description, new AgentFlags().Set.Flags, []);
+    public string Help => CommandHelp.Format("praetor agent [options]", Description, new AgentFlags().Set.Flags, []);
 
     public IEnumerable<string> FlagNames => new AgentFlags().Set.Flags.Select(static flag => flag.Name);
 

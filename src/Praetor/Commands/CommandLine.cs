@@ -62,7 +62,7 @@ internal static class CommandLine
         try
         {
             // Ctrl-C terminates the process, as with Consul's CLI. The agent installs its own signal handlers.
-            return await new CommandRunner(CreateTable()).RunAsync(context, LineOf(args), CancellationToken.None);
+            return await new CommandRunner(CreateTable()).RunAsync(context, ExpandAliases(args), CancellationToken.None);
         }
         catch (OutputException failure)
         {
@@ -90,7 +90,7 @@ internal static class CommandLine
             OnEndSignal = static ended => new EndSignals(ended),
             LockHostAsync = CommandLocks.LockHostAsync,
             CreateAwsBearerToken = AwsBearerToken.CreateAsync,
-            BackupStoreOf = BackupStores.Of,
+            CreateBackupStore = BackupStores.Create,
             SyncFile = DurableWrites.SyncFile,
             HandOver = ProcessHandOver.Run,
             ExpandAddress = static text =>
@@ -112,7 +112,7 @@ internal static class CommandLine
     /// Selects the command if the executable is named <c>registrator</c> or <c>consul-template</c>. Also maps <c>join
     /// -</c> and <c>join TOKEN</c> to <c>machine join</c>.
     /// </summary>
-    private static string[] LineOf(string[] args) =>
+    private static string[] ExpandAliases(string[] args) =>
         OwnProcess.ReadName() switch
         {
             "registrator" => ["registrator", .. args],

@@ -89,7 +89,7 @@ internal sealed class ProxyCommand : ApiCommand
     private string BuildBanner(CommandContext context) =>
         _logsJson.Value
             ? ""
-            : $"==> Consul Connect proxy starting...\n{UnregisteredProxy.BannerOf(_proxy.GetServiceAlone(context))}";
+            : $"==> Consul Connect proxy starting...\n{UnregisteredProxy.FormatBanner(_proxy.GetServiceAlone(context))}";
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -163,7 +163,7 @@ internal sealed class ProxyCommand : ApiCommand
             };
         }
 
-        var choices = _proxy.ChoicesOf(context);
+        var choices = _proxy.ChooseProxies(context);
         if (_tokenFiles.Value.Keys.FirstOrDefault(id => choices.All(it => it.SidecarFor != id)) is { } unknown)
         {
             throw new CommandException(
@@ -178,7 +178,7 @@ internal sealed class ProxyCommand : ApiCommand
                 Sources =
                 [
                     .. plan.Sources,
-                    await SourceOfAsync(context, ClientOf(context, choice) ?? client, choice, cancellationToken),
+                    await ChooseSourceAsync(context, CreateClient(context, choice) ?? client, choice, cancellationToken),
                 ],
             };
         }
@@ -188,7 +188,7 @@ internal sealed class ProxyCommand : ApiCommand
         return choices is [{ GatewayKind: ServiceKinds.IngressGateway }]
             ? plan with
             {
-                Readiness = await AddressOfAsync(
+                Readiness = await ResolveAddressAsync(
                     $"{_gateway.LanAddress(context)}",
                     "-address",
                     HostAndPort.Loopback,
@@ -209,9 +209,9 @@ internal sealed class ProxyCommand : ApiCommand
             DrainTime = TimeSpan.FromSeconds(
                 Math.Clamp(_drainTime.Value.ToTimeSpan().TotalSeconds, 0, TimeSpan.FromDays(1).TotalSeconds)
             ),
-            Admin = await AddressOfAsync(_admin.Value, "-admin-bind", HostAndPort.Loopback, cancellationToken),
-            Metrics = await AddressOfAsync(_metrics.Value, "-metrics-bind", "0.0.0.0", cancellationToken),
-            Collector = ProxyTraceVariables.CollectorOf(context.Environment, context.Error.WriteLine),
+            Admin = await ResolveAddressAsync(_admin.Value, "-admin-bind", HostAndPort.Loopback, cancellationToken),
+            Metrics = await ResolveAddressAsync(_metrics.Value, "-metrics-bind", "0.0.0.0", cancellationToken),
+            Collector = ProxyTraceVariables.ReadCollector(context.Environment, context.Error.WriteLine),
         };
         if (plan.Admin is { } admin && !admin.Address.IsLoopback())
         {
@@ -224,7 +224,7 @@ internal sealed class ProxyCommand : ApiCommand
         return plan;
     }
 
-    private ApiClient? ClientOf(CommandContext context, ProxyChoice choice)
+    private ApiClient? CreateClient(CommandContext context, ProxyChoice choice)
     {
         if (_tokenFiles.Value.GetValueOrDefault(choice.SidecarFor) is not { } path)
         {
@@ -235,7 +235,7 @@ internal sealed class ProxyCommand : ApiCommand
         return _clients[^1];
     }
 
-    private async Task<ProxySource> SourceOfAsync(
+    private async Task<ProxySource> ChooseSourceAsync(
         CommandContext context,
         ApiClient client,
         ProxyChoice choice,
@@ -245,7 +245,7 @@ internal sealed class ProxyCommand : ApiCommand
         var (agent, advice) = await _xds.SearchAsync(context, client, cancellationToken);
         if (agent is not null && await NameWithoutHttpAsync(context, client, choice, cancellationToken) is { } name)
         {
-            return XdsSourceOf(agent, client, choice, name);
+            return CreateXdsSource(agent, client, choice, name);
         }
 
         var noPort = $"Gateways and proxies that use -node-name need the agent's gRPC port, but {advice}";
@@ -276,7 +276,7 @@ internal sealed class ProxyCommand : ApiCommand
         var service = proxy.Proxy is { DestinationServiceName: { Length: > 0 } destination }
             ? destination
             : proxy.Service;
-        return XdsSourceOf(agent, client, choice with { Id = id }, service);
+        return CreateXdsSource(agent, client, choice with { Id = id }, service);
     }
 
     /// <summary>
@@ -328,7 +328,7 @@ internal sealed class ProxyCommand : ApiCommand
         }
     }
 
-    private static XdsSource XdsSourceOf(XdsAddress agent, ApiClient client, ProxyChoice choice, string service)
+    private static XdsSource CreateXdsSource(XdsAddress agent, ApiClient client, ProxyChoice choice, string service)
     {
         var isOffHost = agent.Port is { } resolved && !IPText.ParseHost(resolved.Host).IsLoopback();
         EndPoint address = agent.Port switch
@@ -355,15 +355,15 @@ internal sealed class ProxyCommand : ApiCommand
             Node = choice.Node,
             Tls = agent.CACertificates is not { } caCertificates
                 ? null
-                : TlsOptions.Of(client.Tls) with
+                : TlsOptions.Load(client.Tls) with
                 {
-                    Trust = TrustOf(caCertificates, mustVerify),
+                    Trust = LoadTrust(caCertificates, mustVerify),
                     VerifiesHost = serverName.Length > 0 || agent.Port is not null,
                 },
         };
     }
 
-    private static CertificateTrust? TrustOf(string caCertificates, bool mustVerify)
+    private static CertificateTrust? LoadTrust(string caCertificates, bool mustVerify)
     {
         if (caCertificates.Length > 0)
         {
@@ -374,7 +374,7 @@ internal sealed class ProxyCommand : ApiCommand
         return mustVerify ? CertificateTrust.Machine : null;
     }
 
-    private static async Task<IPEndPoint?> AddressOfAsync(
+    private static async Task<IPEndPoint?> ResolveAddressAsync(
         string text,
         string flag,
         string hostDefault,
@@ -410,7 +410,7 @@ internal sealed class ProxyCommand : ApiCommand
         // Bypass the command's buffered output, because its final flush would block on a full pipe.
         await using var standardOutput = StandardStreams.OpenOutputLog();
         await using var output = new QueuedOutput(standardOutput, context.Clock);
-        using var log = new AgentLog(output, LoggingOf(), context.Clock);
+        using var log = new AgentLog(output, BuildLoggingConfig(), context.Clock);
         using var loggers = new LoggerFactory([log]);
         log.Open(BuildBanner(context));
         using var draining = new CancellationTokenSource();
@@ -432,7 +432,7 @@ internal sealed class ProxyCommand : ApiCommand
         return hasDrained ? ExitCodes.Success : ExitCodes.Failure;
     }
 
-    private LoggingConfig LoggingOf() =>
+    private LoggingConfig BuildLoggingConfig() =>
         new()
         {
             Level = _logLevel.Value,

@@ -9,7 +9,7 @@ internal static class ProxyTraceVariables
     /// <summary>Returns null if tracing is off. An invalid variable turns tracing off, with a warning.</summary>
     /// <param name="variable">Returns the value of a variable; null or empty if the variable is not set.</param>
     /// <param name="warn">Called with each warning.</param>
-    public static SpanCollector? CollectorOf(Func<string, string?> variable, Action<string> warn)
+    public static SpanCollector? ReadCollector(Func<string, string?> variable, Action<string> warn)
     {
         if (Setting("ENDPOINT") is null || OtlpConfig.IsTurnedOff(variable, "TRACES"))
         {

@@ -40,7 +40,7 @@ internal sealed class ValidateCommand : Command
         CancellationToken cancellationToken
     )
     {
-        var outcome = ConfigValidation.Of(
+        var outcome = ConfigValidation.Run(
             arguments,
             _format.Value,
             _quiet.Value,

@@ -115,7 +115,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _pools = _parts.Add(await pools.OpenAsync(NodeId, data.Disk));
 
         // 3. The role. The local agent comes first, so that an invalid service prevents a conversion of Consul's data.
-        var report = ReportOf(_pools, certificates);
+        var report = CreateReport(_pools, certificates);
         var role = CreateRole(data.Disk, _pools, certificates, access, report);
         var links = CreateLinks(role);
         var agent = await StartAgentAsync(AgentSeams(data, role, links, _pools, certificates));
@@ -130,7 +130,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         agent.Run(_background, _parts.Stopping);
         RunRenewal(enrollment, role, agent);
         await machine.FollowDnsTokenAsync(agent, _background, _parts.Stopping);
-        var interfaces = new NodeInterfaces(agent, role, links.DnsLinkOf(agent), certificates, access, _loggers);
+        var interfaces = new NodeInterfaces(agent, role, links.CreateDnsLink(agent), certificates, access, _loggers);
         var watches = new AgentWatches(_loggers.CreateLogger<AgentWatches>());
         watches.Use(_config);
         _overload = StartOverloadMonitor(role, interfaces);
@@ -383,7 +383,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    private OwnReport ReportOf(AgentPools pools, AgentCertificates certificates) =>
+    private OwnReport CreateReport(AgentPools pools, AgentCertificates certificates) =>
         new(
             pools.Lan,
             () =>
@@ -494,7 +494,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             Tokens = role.Tokens,
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,
-            Probes = CheckProbes.All(TimeProvider.System, () => CheckTls.Of(_config, certificates)),
+            Probes = CheckProbes.All(TimeProvider.System, () => CheckTls.Read(_config, certificates)),
             OpenFilesMax = OpenFileLimit.Current,
             Commands = new CommandRunner(),
             Certificates = new X509Issuer(),

@@ -63,7 +63,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger)
         try
         {
             using var client = new ApiClient(
-                OwnAddress.Of(config) with
+                OwnAddress.BuildClientSettings(config) with
                 {
                     Token = watch.Token,
                     Datacenter = watch.Datacenter,
@@ -76,7 +76,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger)
                 TimeProvider.System,
                 failure => LogNotRead(logger, type, failure)
             );
-            var handler = HandlerOf(watch);
+            var handler = CreateHandler(watch);
             await foreach (var change in reader.ChangesAsync(null, replaced))
             {
                 replaced.ThrowIfCancellationRequested();
@@ -107,7 +107,7 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger)
         }
     }
 
-    private static IWatchHandler HandlerOf(WatchDefinition watch) =>
+    private static IWatchHandler CreateHandler(WatchDefinition watch) =>
         watch.Webhook is { } webhook
             ? new HttpHandler(webhook)
             : new CommandHandler(watch.Command, watch.UsesShell, isInAgent: true);

@@ -10,7 +10,7 @@ internal static class CheckTls
     /// <summary>
     /// Returns the current TLS settings for checks, or null if checks do not use the agent's certificates.
     /// </summary>
-    public static AgentTls? Of(AgentConfig config, AgentCertificates certificates)
+    public static AgentTls? Read(AgentConfig config, AgentCertificates certificates)
     {
         if (!config.Encryption.EnableTlsForChecks)
         {

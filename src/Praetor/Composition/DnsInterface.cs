@@ -67,7 +67,7 @@ internal static class DnsInterface
             UdpAnswerLimit = config.Dns.UdpAnswerLimit,
             ARecordLimit = config.Dns.ARecordLimit,
             NodeMetaTxt = config.Dns.NodeMetaTxt,
-            Recursors = [.. config.Dns.Recursors.Select(RecursorOf).Distinct()],
+            Recursors = [.. config.Dns.Recursors.Select(ParseRecursor).Distinct()],
             ShuffleRecursors = config.Dns.RecursorStrategy == "random",
             RecursorTimeout = config.Dns.RecursorTimeout.ToTimeSpan(),
             SoaRefresh = (uint)config.Dns.SoaRefresh,
@@ -77,7 +77,7 @@ internal static class DnsInterface
         };
 
     /// <summary>Parses a recursor's IP address or host name. The port defaults to 53.</summary>
-    private static EndPoint RecursorOf(string text)
+    private static EndPoint ParseRecursor(string text)
     {
         if (IPText.TryParseEndPoint(text, out var address))
         {

@@ -65,19 +65,19 @@ internal sealed class GatewayFederation : IPoolTunnels
         return federation;
     }
 
-    public bool LeadsTo(string node) => _dialer.LeadsTo(ServerOf(node).Datacenter);
+    public bool LeadsTo(string node) => _dialer.LeadsTo(ParseServer(node).Datacenter);
 
     public ValueTask<Stream> DialForPacketsAsync(string node, CancellationToken cancellationToken) =>
-        _dialer.DialAsync(ServerOf(node), ConnectionKind.GossipPackets, cancellationToken);
+        _dialer.DialAsync(ParseServer(node), ConnectionKind.GossipPackets, cancellationToken);
 
     public ValueTask<Stream> DialForStreamAsync(string node, CancellationToken cancellationToken) =>
-        _dialer.DialAsync(ServerOf(node), ConnectionKind.GossipStream, cancellationToken);
+        _dialer.DialAsync(ParseServer(node), ConnectionKind.GossipStream, cancellationToken);
 
     /// <summary>
     /// Splits a WAN member's name at the last dot, because datacenter names contain no dots. A name without a dot
     /// counts as local.
     /// </summary>
-    private static ServerAddress ServerOf(string node) =>
+    private static ServerAddress ParseServer(string node) =>
         node.LastIndexOf('.') is var dot and >= 0
             ? new(node[..dot], node[(dot + 1)..], Address: "", UsesTls: true)
             : new(node, Datacenter: "", Address: "", UsesTls: true);

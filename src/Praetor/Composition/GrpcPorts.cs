@@ -66,13 +66,13 @@ internal sealed class GrpcPorts : IDisposable
         );
         _peeringPrefix =
             server is not null && agent.Config.Connect is { Enabled: true, IsPeeringEnabled: true }
-                ? PeeringToken.ServerNameOf(agent.Config.Node.Datacenter, trustDomain: "")
+                ? PeeringToken.FormatServerName(agent.Config.Node.Datacenter, trustDomain: "")
                 : null;
         _queue = role.Queue;
         _performance = agent.Config.Performance;
-        _server = ServerOf(Services(server, dns), loggers, agent.Telemetry);
-        _peerServer = ServerOf(server is null ? [] : [server.PeerService], loggers, meters: null);
-        (_plain, _secured) = (ListenerOf(_addresses.Grpc, loggers), ListenerOf(_addresses.GrpcTls, loggers));
+        _server = CreateServer(Services(server, dns), loggers, agent.Telemetry);
+        _peerServer = CreateServer(server is null ? [] : [server.PeerService], loggers, meters: null);
+        (_plain, _secured) = (CreateListener(_addresses.Grpc, loggers), CreateListener(_addresses.GrpcTls, loggers));
         Apply(agent.Config);
     }
 
@@ -111,7 +111,7 @@ internal sealed class GrpcPorts : IDisposable
         _peerServer.Dispose();
     }
 
-    private GrpcServer ServerOf(IEnumerable<IGrpcService> services, ILoggerFactory loggers, IMeterFactory? meters) =>
+    private GrpcServer CreateServer(IEnumerable<IGrpcService> services, ILoggerFactory loggers, IMeterFactory? meters) =>
         new(services, _queue, TimeProvider.System, loggers, meters)
         {
             IdleTimeout = HandshakeTimeout,
@@ -123,7 +123,7 @@ internal sealed class GrpcPorts : IDisposable
     private IEnumerable<IGrpcService> Services(ServerRole? server, DnsRelay dns)
     {
         yield return Xds.Service;
-        yield return ExternalServices.OfDns(dns);
+        yield return ExternalServices.CreateForDns(dns);
         foreach (var service in server?.DataplaneServices ?? [])
         {
             yield return service;
@@ -182,9 +182,9 @@ internal sealed class GrpcPorts : IDisposable
         return leaf;
     }
 
-    private static PortListener ListenerOf(IReadOnlyList<ListenAddress> addresses, ILoggerFactory loggers) =>
+    private static PortListener CreateListener(IReadOnlyList<ListenAddress> addresses, ILoggerFactory loggers) =>
         new(
-            [.. addresses.Select(HttpInterface.EndPointOf).Distinct()],
+            [.. addresses.Select(HttpInterface.ToEndPoint).Distinct()],
             "gRPC",
             ConnectionDescriptors.CreateLimit(loggers),
             TimeProvider.System,

@@ -16,7 +16,7 @@ internal static class HostReport
 {
     public static AgentReport Read(AgentConfig config, TlsProfiles tls, bool hasGossipKey)
     {
-        var disk = DiskOf(config);
+        var disk = ReadDiskUsage(config);
         ChainExpiry?[] ends = [tls.Rpc.Expiry, tls.Https.Expiry, tls.Grpc.Expiry];
         return new AgentReport
         {
@@ -32,10 +32,10 @@ internal static class HostReport
     }
 
     public static LoadSample Measure(AgentConfig config) =>
-        new() { MemoryBytes = Environment.WorkingSet, DiskBytesFree = DiskOf(config).BytesAvailable };
+        new() { MemoryBytes = Environment.WorkingSet, DiskBytesFree = ReadDiskUsage(config).BytesAvailable };
 
-    private static DiskUsage DiskOf(AgentConfig config) =>
-        (config.DevMode ? null : DiskUsage.Of(config.Node.DataDirectory)) ?? default;
+    private static DiskUsage ReadDiskUsage(AgentConfig config) =>
+        (config.DevMode ? null : DiskUsage.Read(config.Node.DataDirectory)) ?? default;
 
     /// <summary>
     /// Returns the expiry of the certificate that the servers have issued, if the agent uses one. It is renewed by 90%
@@ -43,7 +43,7 @@ internal static class HostReport
     /// </summary>
     private static CertificateExpiry[] GetIssuedExpiry(TlsProfile profile)
     {
-        if (ChainExpiry.Of(profile.Certificate, profile.CACertificates) is not { } shown || shown == profile.Expiry)
+        if (ChainExpiry.Find(profile.Certificate, profile.CACertificates) is not { } shown || shown == profile.Expiry)
         {
             return [];
         }

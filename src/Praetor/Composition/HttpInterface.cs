@@ -26,11 +26,11 @@ internal static partial class HttpInterface
         ILoggerFactory loggers
     ) =>
         HttpApi.Create(
-            [.. config.Addresses.Http.Select(EndPointOf).Distinct()],
-            SettingsOf(config, loggers) with
+            [.. config.Addresses.Http.Select(ToEndPoint).Distinct()],
+            BuildSettings(config, loggers) with
             {
                 Queue = queue,
-                Https = HttpsOf(config, certificates, loggers),
+                Https = CreateHttpsListeners(config, certificates, loggers),
                 Audit = new AuditedRequests(agent.Tokens, access.Denials, access.Audit),
                 WebUi = config.Ui.IsServed ? WebUiSetup.Create(agent.Agent, loggers) : null,
             },
@@ -38,7 +38,7 @@ internal static partial class HttpInterface
             loggers
         );
 
-    private static HttpsListeners? HttpsOf(AgentConfig config, AgentCertificates certificates, ILoggerFactory loggers)
+    private static HttpsListeners? CreateHttpsListeners(AgentConfig config, AgentCertificates certificates, ILoggerFactory loggers)
     {
         if (config.Addresses.Https.Count == 0)
         {
@@ -49,7 +49,7 @@ internal static partial class HttpInterface
         var rejections = new RateLimitedLog(TimeProvider.System, RejectionLogInterval);
         return new HttpsListeners
         {
-            Addresses = [.. config.Addresses.Https.Select(EndPointOf).Distinct()],
+            Addresses = [.. config.Addresses.Https.Select(ToEndPoint).Distinct()],
             Tls = rejected => certificates.Current.Https.ServerOptions(protocols: null, rejected),
             CertificateRequested = MissingCertificateAlert.Enable,
             Rejected = (client, reason) =>
@@ -63,10 +63,10 @@ internal static partial class HttpInterface
         };
     }
 
-    public static EndPoint EndPointOf(ListenAddress address) =>
+    public static EndPoint ToEndPoint(ListenAddress address) =>
         address.EndPoint is { } ip ? ListenSockets.Widen(ip) : ListenSockets.CreateUnixAddress(address.SocketPath!); // It has one of the two.
 
-    private static ApiSettings SettingsOf(AgentConfig config, ILoggerFactory loggers) =>
+    private static ApiSettings BuildSettings(AgentConfig config, ILoggerFactory loggers) =>
         new()
         {
             IndentJson = config.DevMode,

@@ -15,8 +15,8 @@ namespace Praetor.Composition;
 /// <summary>Runs the features that the <c>machines</c> block of the configuration enables.</summary>
 internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory loggers)
 {
-    private readonly ServerCertificate? _certificate = CAKeyOf(config) is { } key
-        ? new(config.Tls.Rpc, key, NamesOf(config.Node), TimeProvider.System, loggers.CreateLogger<ServerCertificate>())
+    private readonly ServerCertificate? _certificate = ReadCAKey(config) is { } key
+        ? new(config.Tls.Rpc, key, ListNames(config.Node), TimeProvider.System, loggers.CreateLogger<ServerCertificate>())
         {
             Addresses = [.. new[] { config.Addresses.Advertise, config.Addresses.Bind }.Where(IsSpecific).Distinct()],
         }
@@ -26,7 +26,7 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
 
     /// <summary>Reads the private key of the servers' CA in PEM. Returns null if none is configured.</summary>
     /// <exception cref="StartException">The key file cannot be read.</exception>
-    public static string? CAKeyOf(AgentConfig config) =>
+    public static string? ReadCAKey(AgentConfig config) =>
         config.Machines.CAKeyFile is { Length: > 0 } path
             ? new ConfigFiles().Read(path, out var reason)
                 ?? throw new StartException($"machines.ca_key_file: {reason}")
@@ -71,7 +71,7 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
     /// Returns the DNS names for the server's certificate. Other agents verify the first three names, and HTTPS clients
     /// verify the last two.
     /// </summary>
-    private static string[] NamesOf(NodeConfig node)
+    private static string[] ListNames(NodeConfig node)
     {
         var domain = node.Domain.TrimEnd('.');
         var shared = $"server.{node.Datacenter}.{domain}";

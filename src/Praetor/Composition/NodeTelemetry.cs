@@ -69,9 +69,9 @@ internal sealed class NodeTelemetry : IDisposable
         };
         _otlpMetrics = otlp.Metrics is { } metrics ? new OtlpEndpoint(metrics) : null;
         _tracesAddress = otlp.Traces;
-        _statsd = SocketOf(_config.StatsdAddress, usesTcp: false);
-        _statsite = SocketOf(_config.StatsiteAddress, usesTcp: true);
-        _dogstatsd = SocketOf(_config.DogstatsdAddress, usesTcp: false);
+        _statsd = CreateSocket(_config.StatsdAddress, usesTcp: false);
+        _statsite = CreateSocket(_config.StatsiteAddress, usesTcp: true);
+        _dogstatsd = CreateSocket(_config.DogstatsdAddress, usesTcp: false);
     }
 
     /// <summary>The meter factory for all parts of the agent.</summary>
@@ -172,7 +172,7 @@ internal sealed class NodeTelemetry : IDisposable
         }
     }
 
-    private static MetricSocket? SocketOf(string address, bool usesTcp) =>
+    private static MetricSocket? CreateSocket(string address, bool usesTcp) =>
         address.Length > 0 ? new MetricSocket(address, usesTcp) : null;
 
     private static SendMetrics? SendBy(MetricSocket? socket) => socket is null ? null : socket.SendAsync;

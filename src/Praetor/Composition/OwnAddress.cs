@@ -9,16 +9,16 @@ namespace Praetor.Composition;
 internal static class OwnAddress
 {
     /// <summary>Returns client settings for the first HTTP listener, or else for the first HTTPS listener.</summary>
-    public static ClientSettings Of(AgentConfig config) =>
+    public static ClientSettings BuildClientSettings(AgentConfig config) =>
         config.Addresses.Http is [var plain, ..]
-            ? new ClientSettings { Address = TextOf(plain, "http") }
+            ? new ClientSettings { Address = FormatUrl(plain, "http") }
             : new ClientSettings
             {
-                Address = TextOf(config.Addresses.Https[0], "https"),
-                Tls = TlsOf(config.Tls.Https),
+                Address = FormatUrl(config.Addresses.Https[0], "https"),
+                Tls = BuildTls(config.Tls.Https),
             };
 
-    private static string TextOf(ListenAddress listener, string scheme) =>
+    private static string FormatUrl(ListenAddress listener, string scheme) =>
         listener.EndPoint is { } address
             ? $"{scheme}://{new IPEndPoint(Reachable(address.Address), address.Port)}"
             : $"unix://{listener.SocketPath}";
@@ -32,7 +32,7 @@ internal static class OwnAddress
     /// Presents the agent's certificate in case the listener requires one. Verification is skipped, because no other
     /// process can listen at that address.
     /// </summary>
-    private static ClientTlsSettings TlsOf(TlsProtocolSettings tls) =>
+    private static ClientTlsSettings BuildTls(TlsProtocolSettings tls) =>
         new()
         {
             CertificateFile = tls.HasCertificate ? tls.CertificateFile : "",

@@ -9,7 +9,7 @@ internal static class ServerCoordinates
 {
     private const string Area = "wan";
 
-    public static IReadOnlyList<ServerCoordinate> Of(AgentPools pools)
+    public static IReadOnlyList<ServerCoordinate> Collect(AgentPools pools)
     {
         if (pools.Wan is not { } wan)
         {
@@ -28,7 +28,7 @@ internal static class ServerCoordinates
                 Member = member.Name,
                 Datacenter = member.Tags.GetValueOrDefault("dc", ""),
                 Area = Area,
-                Coordinate = CoordinateConversion.Of(place),
+                Coordinate = CoordinateConversion.ToRecord(place),
             },
         ];
     }

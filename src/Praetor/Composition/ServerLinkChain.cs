@@ -54,7 +54,7 @@ internal sealed class ServerLinkChain : IDisposable
             {
                 _stale = new StaleReads(link, _views, config.Node.Datacenter, _sharing, time)
                 {
-                    TokenCheckAgeMax = StaleReads.TokenCheckAgeMaxOf(config.Acl.Settings),
+                    TokenCheckAgeMax = StaleReads.ComputeTokenCheckAgeMax(config.Acl.Settings),
                 };
                 link = _stale;
             }
@@ -70,7 +70,7 @@ internal sealed class ServerLinkChain : IDisposable
         AgentLink = new StalenessLimit(link);
 
         // 6. DNS records its reads, and may use the agent's cache. DNS applies its own max_stale.
-        DnsLinkOf = agent => new RecordingLink(
+        CreateDnsLink = agent => new RecordingLink(
             new CachedLink(link, agent.Cache, () => agent.Config.Dns),
             role.Reads,
             ReaderEntry.Dns,
@@ -82,7 +82,7 @@ internal sealed class ServerLinkChain : IDisposable
     public IServerLink AgentLink { get; }
 
     /// <summary>Creates the link for DNS. It needs the agent's cache, which does not exist before the agent.</summary>
-    public Func<LocalAgent, IServerLink> DnsLinkOf { get; }
+    public Func<LocalAgent, IServerLink> CreateDnsLink { get; }
 
     public void Run(Background background, CancellationToken stopping)
     {

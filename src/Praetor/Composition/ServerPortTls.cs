@@ -32,10 +32,10 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
                 : null,
             ConnectNative = isMutual
                 ? (connection, server, protocol, ended) =>
-                    profile.ConnectVerifiedAsync(connection, NameOf(server), protocol, ended)
+                    profile.ConnectVerifiedAsync(connection, FormatSni(server), protocol, ended)
                 : null,
             IsFederatedServer = connection =>
-                !TlsProfile.IsOfMesh(connection) && CertificateTrust.DnsNamesOf(connection).Any(IsServerName),
+                !TlsProfile.IsOfMesh(connection) && CertificateTrust.ReadDnsNames(connection).Any(IsServerName),
             IsRequiredIncoming = settings.VerifiesIncoming,
             // Restricts Raft connections to servers. All agents have certificates from the same CA, and any agent that
             // may send Raft messages could become the leader.
@@ -68,8 +68,8 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
         return new ServerTlsDetails(rules, profile.CACertificates?.Pems ?? []);
     }
 
-    /// <inheritdoc cref="MeshTls.TrustClientsOf"/>
-    public void TrustClientsOf(Func<string> roots) => certificates.Current.Mesh.TrustClientsOf(roots);
+    /// <inheritdoc cref="MeshTls.TrustClientRoots"/>
+    public void TrustClientRoots(Func<string> roots) => certificates.Current.Mesh.TrustClientRoots(roots);
 
     /// <summary>The DNS name in the certificate of every server of a datacenter.</summary>
     private string ServerName(string datacenter) => $"server.{datacenter}.{node.Domain.TrimEnd('.')}";
@@ -77,7 +77,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
     /// <summary>
     /// Returns the SNI by which mesh gateways route to a server. The name <c>*</c> selects any server.
     /// </summary>
-    private string NameOf(ServerAddress server) =>
+    private string FormatSni(ServerAddress server) =>
         server.Name == "*" ? ServerName(server.Datacenter) : $"{server.Name}.{ServerName(server.Datacenter)}";
 
     /// <summary>

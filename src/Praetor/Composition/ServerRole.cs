@@ -93,29 +93,29 @@ internal sealed class ServerRole : IAgentRole
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
         _absenceMax = config.Node.ServerRejoinAgeMax;
         _outgoing = new OutgoingCalls(config, tls, loggers, meters);
-        var raft = RaftOptionsOf(config, _id);
+        var raft = BuildRaftOptions(config, _id);
         _conversion = new(disk, raft, TimeProvider.System, new Random(), loggers.CreateLogger<ConsulConversion>());
         _server = new PraetorServer(
-            SettingsOf(config),
+            BuildSettings(config),
             raft,
-            SeamsOf(config, disk, pools, ids, loggers, meters) with
+            CreateSeams(config, disk, pools, ids, loggers, meters) with
             {
                 Tls = tls.Details,
                 MakeReport = report.MakeAsync,
-                CAKey = NodeMachine.CAKeyOf(config),
-                ReadLoad = () => meters.LoadOf(config.Node),
+                CAKey = NodeMachine.ReadCAKey(config),
+                ReadLoad = () => meters.CopyLoad(config.Node),
             }
         );
         _federation = GatewayFederation.Install(config, _server.Gateways, _outgoing.Dialer, pools.Wan, tls, loggers);
         if (config.AutoEncrypt.AllowTls || config.AutoConfig.Authorizes)
         {
-            tls.TrustClientsOf(_server.MeshRoots);
+            tls.TrustClientRoots(_server.MeshRoots);
         }
 
         _isReadReplica = config.Node.ReadReplica;
         _readiness = new(_server.Link, raft, () => _server.Raft, config.Node.Datacenter, TimeProvider.System);
         Link = config.Performance is { UsesStreams: true, ServesStreams: true }
-            ? StreamedHealth.OfServer(_readiness)
+            ? StreamedHealth.ForServer(_readiness)
             : _readiness;
         var calls = new AuditedCalls(
             _server.LinkForRemoteCallers,
@@ -125,10 +125,10 @@ internal sealed class ServerRole : IAgentRole
             config.Audit.IncludesRpc ? access.Audit : null
         );
         _grpcCalls = calls with { Source = "grpc" };
-        Queue = FairQueue.OfProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null);
+        Queue = FairQueue.CreateForProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null);
         _grpcServer = new GrpcServer(ServicesOfPort(config), Queue, TimeProvider.System, loggers, meters);
         _port = new ServerPort(
-            PortOptionsOf(config, calls, tls, loggers, meters),
+            BuildPortOptions(config, calls, tls, loggers, meters),
             TimeProvider.System,
             loggers.CreateLogger<ServerPort>()
         );
@@ -156,10 +156,10 @@ internal sealed class ServerRole : IAgentRole
 
     /// <summary>The services that only servers offer on the gRPC ports.</summary>
     public IEnumerable<IGrpcService> DataplaneServices =>
-        ExternalServices.OfServer(_grpcCalls, _server.Dataplanes).Append(PeerService);
+        ExternalServices.CreateForServer(_grpcCalls, _server.Dataplanes).Append(PeerService);
 
     /// <summary>The gRPC service that the servers of cluster peers call.</summary>
-    public IGrpcService PeerService => ExternalServices.OfPeers(_grpcCalls, _server.PeerAcceptor);
+    public IGrpcService PeerService => ExternalServices.CreateForPeers(_grpcCalls, _server.PeerAcceptor);
 
     /// <inheritdoc cref="PraetorServer.ManagementSecret"/>
     public string ManagementSecret => _server.ManagementSecret;
@@ -220,11 +220,11 @@ internal sealed class ServerRole : IAgentRole
     {
         _outgoing.Connections.CallTimeout = config.Limits.RpcClientTimeout.ToTimeout();
         _port.ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient;
-        _server.LimitRequests(RequestLimitsOf(config.Limits));
+        _server.LimitRequests(BuildRequestLimits(config.Limits));
         _server.LimitState(config.Limits.StateBytesMax);
         _server.BootstrapEntries(config.BootstrapEntries);
-        _server.UseRaftTimes(RaftOptionsOf(config, _id));
-        _server.ScheduleSnapshots(SnapshotPolicyOf(config.Raft));
+        _server.UseRaftTimes(BuildRaftOptions(config, _id));
+        _server.ScheduleSnapshots(BuildSnapshotPolicy(config.Raft));
     }
 
     public void MemberChanged(SerfEvent.Member change) => _server.MemberChanged(change);
@@ -232,7 +232,7 @@ internal sealed class ServerRole : IAgentRole
     public bool IsInOwnCluster(ServerMember server) => _server.IsInOwnCluster(server);
 
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent) =>
-        ServerStats.Of(agent, _server.Raft, _id);
+        ServerStats.Collect(agent, _server.Raft, _id);
 
     public ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken) =>
         _server.HandOverLeadershipAsync(cancellationToken);
@@ -249,7 +249,7 @@ internal sealed class ServerRole : IAgentRole
         await _server.DisposeAsync();
     }
 
-    private ServerSeams SeamsOf(
+    private ServerSeams CreateSeams(
         AgentConfig config,
         IDisk disk,
         AgentPools pools,
@@ -269,13 +269,13 @@ internal sealed class ServerRole : IAgentRole
             Random = new Random(),
             Ids = ids,
             Threads = new DedicatedThreads(),
-            Servers = () => ServerCoordinates.Of(pools),
+            Servers = () => ServerCoordinates.Collect(pools),
             Web = new SocketWebClient(TimeProvider.System),
             Files = new ConfigFiles(),
             AwsLogin = AwsBearerToken.CreateAsync,
             Certificates = new X509Issuer(),
-            BackupStoreOf = config.TakesBackups
-                ? place => BackupStores.Of(place.WithKeyOf(config.BackupCredentials))
+            CreateBackupStore = config.TakesBackups
+                ? place => BackupStores.Create(place.WithKeyFrom(config.BackupCredentials))
                 : null,
             Prober = new ExternalProber(
                 TimeProvider.System,
@@ -296,10 +296,10 @@ internal sealed class ServerRole : IAgentRole
 
     private IEnumerable<IGrpcService> ServicesOfPort(AgentConfig config) =>
         ServerPortServices
-            .Of(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null, Reads)
+            .Create(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null, Reads)
             .Append(PeerService);
 
-    private ServerPortOptions PortOptionsOf(
+    private ServerPortOptions BuildPortOptions(
         AgentConfig config,
         AuditedCalls calls,
         ServerPortTls tls,
@@ -347,7 +347,7 @@ internal sealed class ServerRole : IAgentRole
             ? permissions.RequireForLargeRequest()
             : unknown;
 
-    private static ServerSettings SettingsOf(AgentConfig config) =>
+    private static ServerSettings BuildSettings(AgentConfig config) =>
         new()
         {
             NodeName = config.Node.Name,
@@ -362,7 +362,7 @@ internal sealed class ServerRole : IAgentRole
             Locality =
                 config.Node.Region.Length > 0 ? new() { Region = config.Node.Region, Zone = config.Node.Zone } : null,
             AllowsAutoEncrypt = config.AutoEncrypt.AllowTls,
-            AutoConfig = AutoConfigOf(config),
+            AutoConfig = BuildAutoConfig(config),
             Domain = config.Node.Domain,
             BootstrapExpect = config.Node.BootstrapExpect,
             Autopilot = new AutopilotConfig
@@ -383,10 +383,10 @@ internal sealed class ServerRole : IAgentRole
             Journal = config.Journal,
             StateBytesMax = config.Limits.StateBytesMax,
             RpcHoldTimeout = config.Performance.RpcHoldTimeout.ToTimeout(),
-            RequestLimits = RequestLimitsOf(config.Limits),
+            RequestLimits = BuildRequestLimits(config.Limits),
         };
 
-    private static AutoConfigSettings? AutoConfigOf(AgentConfig config) =>
+    private static AutoConfigSettings? BuildAutoConfig(AgentConfig config) =>
         config.AutoConfig.Authorizes
             ? new AutoConfigSettings(config.AutoConfig.Jwt, config.AutoConfig.Assertions)
             {
@@ -395,7 +395,7 @@ internal sealed class ServerRole : IAgentRole
             }
             : null;
 
-    private static RequestLimits RequestLimitsOf(LimitsConfig limits) =>
+    private static RequestLimits BuildRequestLimits(LimitsConfig limits) =>
         new(
             limits.RequestMode switch
             {
@@ -407,18 +407,18 @@ internal sealed class ServerRole : IAgentRole
             limits.RequestWriteRate
         );
 
-    private static SnapshotPolicy SnapshotPolicyOf(RaftConfig config)
+    private static SnapshotPolicy BuildSnapshotPolicy(RaftConfig config)
     {
         // A timer rejects a negative period, and fires only once with a period of zero.
         var ticks = Math.Max(config.SnapshotInterval.ToTimeout().Ticks, 5 * TimeSpan.TicksPerMillisecond);
         return new SnapshotPolicy(new TimeSpan(ticks), config.SnapshotThreshold, config.TrailingLogs);
     }
 
-    private static RaftOptions RaftOptionsOf(AgentConfig config, ServerId id)
+    private static RaftOptions BuildRaftOptions(AgentConfig config, ServerId id)
     {
         var address = new IPEndPoint(config.Addresses.Advertise, config.Ports.Server).ToString();
         var multiplier = config.Performance.RaftMultiplier;
-        var snapshots = SnapshotPolicyOf(config.Raft);
+        var snapshots = BuildSnapshotPolicy(config.Raft);
         return new RaftOptions
         {
             LocalId = id,

@@ -9,7 +9,7 @@ namespace Praetor.Composition;
 /// <summary>The server's statistics for <c>consul info</c>.</summary>
 internal static class ServerStats
 {
-    public static SortedList<string, IReadOnlyDictionary<string, string>> Of(
+    public static SortedList<string, IReadOnlyDictionary<string, string>> Collect(
         LocalAgent agent,
         RaftView raft,
         ServerId own

@@ -17,7 +17,7 @@ internal sealed class AgentRelay : IDisposable
 
     public async Task ServeAsync(HttpContext http)
     {
-        using var request = RequestOf(http.Request);
+        using var request = BuildRequest(http.Request);
         try
         {
             using var response = await _agent.SendAsync(request, http.RequestAborted);
@@ -34,7 +34,7 @@ internal sealed class AgentRelay : IDisposable
     public void Dispose() => _agent.Dispose();
 
     /// <summary>Keeps <c>Host</c> and <c>Origin</c>, so that the agent still rejects writes from other sites.</summary>
-    private static HttpRequestMessage RequestOf(HttpRequest incoming)
+    private static HttpRequestMessage BuildRequest(HttpRequest incoming)
     {
         var target = incoming.HttpContext.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
         var request = new HttpRequestMessage(

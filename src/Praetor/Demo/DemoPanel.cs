@@ -115,7 +115,7 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop, AgentRelay relay
         var leader = await cluster.LeaderAsync(cancellationToken);
         var servers =
             from server in DemoCluster.Servers
-            select new JsonObject { ["name"] = server.Name, ["role"] = RoleOf(server.Name, leader) };
+            select new JsonObject { ["name"] = server.Name, ["role"] = DescribeRole(server.Name, leader) };
         var calls =
             from call in shop.Calls
             group call by (Second: call.Time.ToUnixTimeSeconds(), call.Service, call.Status, call.Outcome) into same
@@ -143,7 +143,7 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop, AgentRelay relay
         };
     }
 
-    private string RoleOf(string server, string? leader)
+    private string DescribeRole(string server, string? leader)
     {
         if (!cluster.IsRunning(server))
         {

@@ -33,15 +33,15 @@ internal sealed record ShopInstance(string Service, int Version, int Port, strin
                   { name = "Sidecar listens", tcp = "127.0.0.1:{{Port + 1}}", interval = "1s" },
                   { name = "Its service is healthy", alias_service = "{{Id}}" },
                 ]
-                proxy { upstreams = [{{string.Join(", ", Upstreams.Select(UpstreamOf))}}] }
+                proxy { upstreams = [{{string.Join(", ", Upstreams.Select(FormatUpstream))}}] }
               } }
             }
 
             """;
 
     /// <summary>Returns the sidecar's local port for an upstream.</summary>
-    public int PortOf(string upstream) => Port + 2 + Array.IndexOf(Upstreams, upstream);
+    public int GetUpstreamPort(string upstream) => Port + 2 + Array.IndexOf(Upstreams, upstream);
 
-    private string UpstreamOf(string name) =>
-        $$"""{ destination_name = "{{name}}", local_bind_port = {{PortOf(name)}} }""";
+    private string FormatUpstream(string name) =>
+        $$"""{ destination_name = "{{name}}", local_bind_port = {{GetUpstreamPort(name)}} }""";
 }

@@ -47,7 +47,7 @@ internal sealed class AgentLog : ILoggerProvider
         Apply(config);
         _file = config.File.Length > 0 ? new LogFile(FileSettings(config), time) : null;
         _syslog =
-            config.EnableSyslog && SyslogFacility.NumberOf(config.SyslogFacility) is { } facility
+            config.EnableSyslog && SyslogFacility.ParseNumber(config.SyslogFacility) is { } facility
                 ? new Syslog(facility, time)
                 : null;
     }
@@ -80,7 +80,7 @@ internal sealed class AgentLog : ILoggerProvider
         return false;
     }
 
-    public ILogger CreateLogger(string categoryName) => new Logger(this, NameOf(categoryName));
+    public ILogger CreateLogger(string categoryName) => new Logger(this, ToLoggerName(categoryName));
 
     public void Dispose()
     {
@@ -101,7 +101,7 @@ internal sealed class AgentLog : ILoggerProvider
     /// <summary>
     /// Maps a log category to Consul's logger name, such as <c>agent</c>, <c>agent.server</c>, <c>agent.http</c>.
     /// </summary>
-    private static string NameOf(string category)
+    private static string ToLoggerName(string category)
     {
         var parts = category.Split('.');
         return parts is ["Praetor", var project, ..]
@@ -145,7 +145,7 @@ internal sealed class AgentLog : ILoggerProvider
     {
         try
         {
-            _syslog?.Send(Syslog.SeverityOf(level), line);
+            _syslog?.Send(Syslog.ToSeverity(level), line);
         }
         catch (SocketException failure)
         {

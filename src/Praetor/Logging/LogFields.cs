@@ -42,14 +42,14 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
         {
             if (!match.Groups["key"].Success)
             {
-                values.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(match.Groups["name"].Value), ValueOf(match));
+                values.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(match.Groups["name"].Value), GetValue(match));
                 return GetText(match);
             }
 
             var value = match.Groups["value"].Value;
             var first = Placeholder.Match(value);
             values[match.Groups["key"].Value] =
-                first.Value == value ? ValueOf(first) : Placeholder.Replace(value, GetText);
+                first.Value == value ? GetValue(first) : Placeholder.Replace(value, GetText);
             return "";
         }
     }
@@ -67,7 +67,7 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
         return CouldForgeField.IsMatch(text) || text.Count(static it => it == '"') % 2 == 1 ? Quoted(text) : text;
     }
 
-    private object ValueOf(Match placeholder) =>
+    private object GetValue(Match placeholder) =>
         Find(placeholder.Groups["name"].Value) is (bool or int or long or ulong) and var plain
             ? plain
             : GetText(placeholder);

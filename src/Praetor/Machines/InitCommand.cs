@@ -237,7 +237,7 @@ internal sealed class InitCommand : SetUpCommand
                 await ClusterRestore.LoadAsync(backup, server, client, files.Node, cancellationToken);
             }
 
-            var own = MachineTokens.OfMachine(
+            var own = MachineTokens.CreateAgentToken(
                 new() { NodeName = files.Node, Datacenter = admission.Datacenter },
                 "Machine that ran init"
             );

@@ -31,9 +31,9 @@ internal sealed partial record MachineFiles
     public string? ReadRestoredBackup() =>
         File.Exists(GetPath(RestoredFrom)) ? HostFile.ReadAllText(GetPath(RestoredFrom)) : null;
 
-    public bool TrustsServersOf(JoinToken token) =>
+    public bool TrustsSameServers(JoinToken token) =>
         CertificateTrust.FromPem(HostFile.ReadAllText(GetPath(Invitations.CAFile))) is { } trust
-        && JoinToken.PinOf(string.Concat(trust.Pems)) == token.Pin;
+        && JoinToken.ComputePin(string.Concat(trust.Pems)) == token.Pin;
 
     /// <summary>Compares the node's name and address. An empty <see cref="Bind"/> equals every address.</summary>
     public Differences CompareNode(AgentConfig existing, Differences differences)

@@ -153,7 +153,7 @@ internal sealed partial record MachineFiles
         }
 
         await WriteSecretsAsync(admission);
-        await WriteAsync(Settings, SettingsOf(admission));
+        await WriteAsync(Settings, FormatSettings(admission));
         await WriteAsync(
             Role,
             admission.AuthorityKey.Length > 0 ? ServerSettings() : "server = false\nauto_encrypt { tls = true }\n"
@@ -310,7 +310,7 @@ internal sealed partial record MachineFiles
         return outcome.Config ?? throw new CommandException(outcome.ErrorText);
     }
 
-    private string SettingsOf(Admission admission) =>
+    private string FormatSettings(Admission admission) =>
         $$"""
             # Written once, by `praetor init` or `praetor join`. Edit it like any other configuration.
             {{OwnSettings}}

@@ -88,7 +88,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
     {
         var token = await ReadTokenAsync(context, arguments, cancellationToken);
         var differences = Compare(files, existing, token.IsForServers, token.Datacenter)
-            .AddIf(!files.TrustsServersOf(token), "it belongs to another cluster than the join token");
+            .AddIf(!files.TrustsSameServers(token), "it belongs to another cluster than the join token");
 
         // A server with another name may be a clone, and two servers with the same Raft data would both vote.
         if (existing.Node.Server)
@@ -178,7 +178,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
         ?? throw new CommandException("The first argument must be a complete join token, or - for standard input.");
 
     private static List<IPEndPoint> ListServers(IReadOnlyList<string> arguments, JoinToken token, AgentConfig config) =>
-        [.. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it => AddressOf(it, config.Ports.Server))];
+        [.. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it => ParseAddress(it, config.Ports.Server))];
 
     private static Task<(Admission Admission, string CACertificates)> RequestAsync(
         CommandContext context,
@@ -205,7 +205,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
         );
     }
 
-    private static IPEndPoint AddressOf(string text, int port) =>
+    private static IPEndPoint ParseAddress(string text, int port) =>
         IPText.TryParseEndPoint(text, out var address)
             ? new IPEndPoint(address.Address, address.Port > 0 ? address.Port : port)
             : throw new CommandException($"{text} is not an IP address. Options come before the token.");

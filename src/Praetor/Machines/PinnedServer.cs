@@ -35,7 +35,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             return error;
         }
 
-        if (JoinToken.PinOf(offered.Pem) != token.Pin || CertificateTrust.FromPem(offered.Pem) is not { } trust)
+        if (JoinToken.ComputePin(offered.Pem) != token.Pin || CertificateTrust.FromPem(offered.Pem) is not { } trust)
         {
             return RpcError.Invalid("the server's CA certificate does not match the CA in the join token");
         }

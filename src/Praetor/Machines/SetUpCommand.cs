@@ -213,8 +213,8 @@ internal abstract class SetUpCommand : Command
     {
         var files = new MachineFiles
         {
-            ConfigDir = FullPathOf(_configDirectory),
-            DataDir = FullPathOf(_dataDirectory),
+            ConfigDir = ResolveFullPath(_configDirectory),
+            DataDir = ResolveFullPath(_dataDirectory),
             Node = _node.Value.Length > 0 ? _node.Value : NameCase.Lower(Environment.MachineName),
             Bind = _bind.Value,
         };
@@ -298,7 +298,7 @@ internal abstract class SetUpCommand : Command
             Bind = _bind.IsSet ? files.Bind : "",
         };
 
-    private static string FullPathOf(GoFlag<string> directory) =>
+    private static string ResolveFullPath(GoFlag<string> directory) =>
         directory.Value.Length > 0
             ? HostPath.MakeAbsolute(directory.Value)
             : throw new CommandException($"-{directory.Name} cannot be empty.");

@@ -32,12 +32,12 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
         }
 
         var key = await ReadKeyAsync(context, cancellationToken);
-        var store = context.BackupStoreOf(place);
+        var store = context.CreateBackupStore(place);
         var copy = File.Create(Path.GetTempFileName(), bufferSize: 4096, FileOptions.DeleteOnClose);
         try
         {
             var hash = await ReadAsync(name, it => CopyAndHashAsync(it, copy, cancellationToken));
-            var file = await ReadAsync(BackupName.IdentityOf(name), it => ReadIdentityAsync(it, cancellationToken));
+            var file = await ReadAsync(BackupName.FormatIdentityName(name), it => ReadIdentityAsync(it, cancellationToken));
             return Validate(IdentityFile.Open(file, key, hash, out var identity)) is { } reason
                 ? throw Rejection(reason)
                 : new VerifiedBackup(identity, copy);

@@ -35,7 +35,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         // Every valid token may send this request, so an error means that the command cannot run at all.
         var pool = new Source(Areas.Version, "nodes and their versions", "node:read");
         var members =
-            Extract(pool, (await SendAsync("/v1/agent/members")).RequireOk(), ConsulJson.MembersOf)
+            Extract(pool, (await SendAsync("/v1/agent/members")).RequireOk(), ConsulJson.ReadMembers)
             ?? throw new ApiException("the response to /v1/agent/members is not a list of members");
 
         // The servers can enforce ACLs although they are disabled on the client agent that receives the requests.
@@ -54,7 +54,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
                     "agent:read"
                 ),
                 "/v1/agent/self",
-                ConsulJson.AgentOf
+                ConsulJson.ReadAgent
             ),
             HasAcls = hasAcls,
             Acls = hasAcls ? await ReadAclsAsync(self) : null,
@@ -70,13 +70,13 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
                 await GetAsync(
                     new(Areas.Catalog, "service registrations", "node:read and service:read on all names"),
                     "/v1/internal/ui/nodes",
-                    ConsulJson.NodesOf
+                    ConsulJson.ReadNodes
                 ) ?? [],
             QueryTemplates =
                 await GetAsync(
                     new(Areas.Catalog, "prepared queries", "acl:write"),
                     "/v1/query",
-                    ConsulJson.QueryTemplatesOf
+                    ConsulJson.ReadQueryTemplates
                 ) ?? [],
             Entries = [.. entries.Select(static it => it.Entry).OfType<ConfigEntry>()],
             UndecodableEntries = [.. entries.Select(static it => it.Undecodable).OfType<UndecodableEntry>()],
@@ -115,7 +115,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
                 await GetAsync(
                     source,
                     $"/v1/config/{kind}",
-                    json => json.AsList().ConvertAll(it => ConsulJson.EntryOf(kind, it))
+                    json => json.AsList().ConvertAll(it => ConsulJson.ReadEntry(kind, it))
                 ) ?? []
             );
         }
@@ -125,11 +125,11 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
 
     private async Task<AclInventory?> ReadAclsAsync(ApiResponse self)
     {
-        var own = Extract(AclObjects, self, ConsulJson.TokenOf);
+        var own = Extract(AclObjects, self, ConsulJson.ReadToken);
         var tokens = await GetAsync(
             AclObjects,
             "/v1/acl/tokens",
-            static json => json.AsList().ToLookup(ConsulJson.IsLegacyToken, ConsulJson.TokenOf)
+            static json => json.AsList().ToLookup(ConsulJson.IsLegacyToken, ConsulJson.ReadToken)
         );
         var roles = await GetAsync(AclObjects, "/v1/acl/roles", ConsulJson.ParseRecords<AclRole>);
         var policies = await GetEachAsync<AclPolicy>(AclObjects, "/v1/acl/policies", "/v1/acl/policy/", "ID");

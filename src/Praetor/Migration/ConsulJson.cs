@@ -43,7 +43,7 @@ internal static class ConsulJson
     public static List<T> ParseRecords<T>(JsonElement json)
         where T : IJsonRecord<T> => json.AsList().ConvertAll(ParseRecord<T>);
 
-    public static List<Member> MembersOf(JsonElement json) =>
+    public static List<Member> ReadMembers(JsonElement json) =>
         [
             .. from member in json.AsList()
             where member.Get("Status").GetInt32() != StatusLeft
@@ -53,7 +53,7 @@ internal static class ConsulJson
             ),
         ];
 
-    public static AgentInventory AgentOf(JsonElement json)
+    public static AgentInventory ReadAgent(JsonElement json)
     {
         var config = json.Get("DebugConfig");
         // Consul 1.16 has the default policy in ACLResolverSettings, and Consul 1.7 has it at the top level.
@@ -80,18 +80,18 @@ internal static class ConsulJson
     }
 
     /// <summary>The local nodes in the response of <c>/v1/internal/ui/nodes</c>.</summary>
-    public static List<NodeInventory> NodesOf(JsonElement json) =>
+    public static List<NodeInventory> ReadNodes(JsonElement json) =>
         [
             .. from node in json.AsList()
             where node.Get("PeerName").AsText().Length == 0
             select new NodeInventory(
                 node.Get("Node").AsText(),
-                node.Get("Services").AsList().ConvertAll(ServiceOf),
+                node.Get("Services").AsList().ConvertAll(ReadService),
                 node.Get("Checks").AsList().ConvertAll(static it => it.Get("CheckID").AsText())
             ),
         ];
 
-    private static NodeService ServiceOf(JsonElement json) =>
+    private static NodeService ReadService(JsonElement json) =>
         new()
         {
             Kind = json.Get("Kind").AsText(),
@@ -106,7 +106,7 @@ internal static class ConsulJson
                 : ConnectProxyConfig.Empty,
         };
 
-    public static List<PreparedQuery> QueryTemplatesOf(JsonElement json) =>
+    public static List<PreparedQuery> ReadQueryTemplates(JsonElement json) =>
         [
             .. from query in json.AsList()
             where query.Get("Template").Get("Type").AsText().Length > 0
@@ -117,7 +117,7 @@ internal static class ConsulJson
         ];
 
     /// <summary>Decodes a config entry as Praetor decodes the body of a write.</summary>
-    public static (ConfigEntry? Entry, UndecodableEntry? Undecodable) EntryOf(string kind, JsonElement json)
+    public static (ConfigEntry? Entry, UndecodableEntry? Undecodable) ReadEntry(string kind, JsonElement json)
     {
         if (JsonTree.ReadFirst(JsonMarshal.GetRawUtf8Value(json)) is not ObjectNode text)
         {
@@ -139,7 +139,7 @@ internal static class ConsulJson
     public static bool IsLegacyToken(JsonElement json) =>
         json.Get("Legacy").ValueKind == JsonValueKind.True || json.Get("AccessorID").AsText().Length == 0;
 
-    public static AclToken TokenOf(JsonElement json) =>
+    public static AclToken ReadToken(JsonElement json) =>
         new()
         {
             AccessorID = json.Get("AccessorID").AsText(),

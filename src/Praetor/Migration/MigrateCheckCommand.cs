@@ -71,7 +71,7 @@ internal sealed class MigrateCheckCommand : ApiCommand
             async client =>
             {
                 var cluster = await new ClusterReader(client.Transport, context.Clock, cancellationToken).ReadAsync();
-                var findings = MigrationCheck.Of(cluster, local, JoinDiscovery.Validate);
+                var findings = MigrationCheck.Run(cluster, local, JoinDiscovery.Validate);
                 var memory = int.CreateSaturating(_memory.Value);
                 if (
                     memory > 0

@@ -38,7 +38,7 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
         {
             foreach (var finding in group)
             {
-                output.WriteLine($"{NamesOf(finding.Severity).Text}: {OneLine(finding.Subject)}");
+                output.WriteLine($"{GetNames(finding.Severity).Text}: {OneLine(finding.Subject)}");
             }
 
             output.WriteLine($"  Reason: {OneLine(group.Key.Problem)}");
@@ -80,7 +80,7 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
         foreach (var finding in findings)
         {
             json.WriteStartObject();
-            json.WriteString("Severity", NamesOf(finding.Severity).Json);
+            json.WriteString("Severity", GetNames(finding.Severity).Json);
             json.WriteString("Area", finding.Area);
             json.WriteString("Subject", finding.Subject);
             json.WriteString("Reason", finding.Problem);
@@ -107,7 +107,7 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
 
     private int CountFindings(Severity severity) => findings.Count(it => it.Severity == severity);
 
-    private static (string Text, string Json) NamesOf(Severity severity) =>
+    private static (string Text, string Json) GetNames(Severity severity) =>
         severity switch
         {
             Severity.WouldBreak => ("WOULD BREAK", "would-break"),

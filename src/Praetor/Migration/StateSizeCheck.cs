@@ -33,7 +33,7 @@ internal static class StateSizeCheck
             archive.Position = 0;
             await SnapshotArchive.ReadAsync(archive, state, long.MaxValue, cancellationToken);
             state.Position = 0;
-            return FindingOf(state, memoryMebibytes);
+            return Examine(state, memoryMebibytes);
         }
         catch (Exception failure)
             when (failure
@@ -54,7 +54,7 @@ internal static class StateSizeCheck
         }
     }
 
-    private static Finding? FindingOf(Stream state, int memoryMebibytes)
+    private static Finding? Examine(Stream state, int memoryMebibytes)
     {
         const string Remedy =
             "Give the servers more memory, or delete KV entries and services that you no longer need.";

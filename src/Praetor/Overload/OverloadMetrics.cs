@@ -49,7 +49,7 @@ internal sealed class OverloadMetrics
             "s",
             "How long a request has waited for a processor, by the level of its client"
         );
-        var levels = Enum.GetValues<ClientLevel>().Select(static it => LabelOf("level", it)).ToArray();
+        var levels = Enum.GetValues<ClientLevel>().Select(static it => CreateLabel("level", it)).ToArray();
         queue.Waited = (level, wait) => waits.Record(wait.TotalSeconds, levels[(int)level]);
     }
 
@@ -58,16 +58,16 @@ internal sealed class OverloadMetrics
     {
         foreach (var reason in Reasons)
         {
-            if (Rejections.TotalOf(reason) - _counted[(int)reason] is > 0 and var added)
+            if (Rejections.GetTotal(reason) - _counted[(int)reason] is > 0 and var added)
             {
                 _counted[(int)reason] += added;
-                _rejected.Add(added, LabelOf("reason", reason));
+                _rejected.Add(added, CreateLabel("reason", reason));
             }
         }
     }
 
     /// <summary>The name in metrics, in the log and in the status, such as <c>state_quota</c>.</summary>
-    public static string NameOf(Enum value) => JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());
+    public static string FormatName(Enum value) => JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());
 
-    private static KeyValuePair<string, object?> LabelOf(string name, Enum value) => new(name, NameOf(value));
+    private static KeyValuePair<string, object?> CreateLabel(string name, Enum value) => new(name, FormatName(value));
 }

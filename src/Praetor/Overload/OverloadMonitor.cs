@@ -83,9 +83,9 @@ internal sealed partial class OverloadMonitor(
         List<RejectedRequests> rejected =
         [
             .. from reason in Enum.GetValues<RejectionReason>()
-            let count = Rejections.TotalOf(reason) - since[(int)reason]
+            let count = Rejections.GetTotal(reason) - since[(int)reason]
             where count >= (reason == RejectionReason.SizeLimit ? SizeRejectionsMin : 1)
-            select new RejectedRequests { Reason = OverloadMetrics.NameOf(reason), Count = count },
+            select new RejectedRequests { Reason = OverloadMetrics.FormatName(reason), Count = count },
         ];
         var percent = queue.Pressure.Level == PressureLevel.None ? 0 : HeapPercent;
         return rejected.Count == 0 && percent == 0
@@ -100,7 +100,7 @@ internal sealed partial class OverloadMonitor(
 
     private int HeapPercent => (int)(queue.Pressure.Share * 100);
 
-    private static long[] Totals() => [.. Enum.GetValues<RejectionReason>().Select(Rejections.TotalOf)];
+    private static long[] Totals() => [.. Enum.GetValues<RejectionReason>().Select(Rejections.GetTotal)];
 
     /// <summary>
     /// Logs a rise in memory pressure. The logged level falls only at the end of a period, so a heap that hovers at a
@@ -111,7 +111,7 @@ internal sealed partial class OverloadMonitor(
         if (queue.Pressure.Level > _logged)
         {
             _logged = queue.Pressure.Level;
-            LogPressure(logger, HeapPercent, OverloadMetrics.NameOf(_logged), string.Join("; ", BusiestClients()));
+            LogPressure(logger, HeapPercent, OverloadMetrics.FormatName(_logged), string.Join("; ", BusiestClients()));
         }
     }
 

@@ -20,11 +20,11 @@ internal sealed class Differences(string file)
         .. from line in File.ReadLines(file)
         where line.Length > 0 && !line.StartsWith('#')
         let columns = line.Split('\t')
-        select (PatternOf(columns[0]), PatternOf(columns[1])),
+        select (ToPattern(columns[0]), ToPattern(columns[1])),
     ];
 
     /// <summary>A star stands for any text.</summary>
-    public static Regex PatternOf(string text) =>
+    public static Regex ToPattern(string text) =>
         new($"^{Regex.Escape(text).Replace(@"\*", ".*", StringComparison.Ordinal)}$");
 
     public bool Covers(string scenario, string place) =>

@@ -43,11 +43,11 @@ public sealed class EnvoyClient(XdsCall call, Node node)
                 await FollowAsync(
                     response,
                     ResourceType.Assignment,
-                    static it => AssignmentsOf(it.Resource_.Unpack<Cluster>())
+                    static it => ListAssignments(it.Resource_.Unpack<Cluster>())
                 );
                 break;
             case ResourceType.Listener:
-                await FollowAsync(response, ResourceType.Route, static it => RoutesOf(it.Resource_.Unpack<Listener>()));
+                await FollowAsync(response, ResourceType.Route, static it => ListRoutes(it.Resource_.Unpack<Listener>()));
                 break;
             case ResourceType.Assignment:
                 _missing.ExceptWith(response.Resources.Select(static it => it.Name));
@@ -90,10 +90,10 @@ public sealed class EnvoyClient(XdsCall call, Node node)
     private HashSet<string> Wanted(ResourceType child) =>
         [.. _children.Where(it => it.Key.Child == child).SelectMany(static it => it.Value)];
 
-    private static string[] AssignmentsOf(Cluster cluster) =>
+    private static string[] ListAssignments(Cluster cluster) =>
         cluster.Type == Cluster.Types.DiscoveryType.Eds ? [cluster.Name] : [];
 
-    private static string[] RoutesOf(Listener listener) =>
+    private static string[] ListRoutes(Listener listener) =>
         [
             .. from chain in listener.FilterChains.Append(listener.DefaultFilterChain ?? new())
             from filter in chain.Filters

@@ -17,7 +17,7 @@ if (
 }
 
 var differences = new Differences(options["--differences"].LastOrDefault("tests/recordings/xds/differences.tsv"));
-var only = options["--only"].SelectMany(static it => it.Split(',')).Select(Differences.PatternOf).ToList();
+var only = options["--only"].SelectMany(static it => it.Split(',')).Select(Differences.ToPattern).ToList();
 await using var agents = new AgentPool(Path.GetFullPath(options["--binary"].Last()));
 var cases = new List<(string Name, Func<Task> Play)>();
 foreach (

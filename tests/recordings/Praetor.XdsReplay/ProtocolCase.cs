@@ -19,7 +19,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
     // A response that is wrongly sent comes within milliseconds; if later, it fails the next expectation.
     private static readonly TimeSpan Silence = TimeSpan.FromMilliseconds(150);
 
-    private readonly List<JsonNode> _events = [.. Scenario.ItemsOf(recording["events"])];
+    private readonly List<JsonNode> _events = [.. Scenario.ListItems(recording["events"])];
     private readonly Dictionary<string, (XdsCall Call, Task<DeltaDiscoveryResponse?> Next)> _streams = [];
 
     // Versions are the server's own, so a client that reconnects names those that it has got here.
@@ -31,7 +31,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
     /// </summary>
     public Task PlayAsync()
     {
-        var configs = ProtocolSetup.ConfigsOf(recording);
+        var configs = ProtocolSetup.BuildConfigs(recording);
         return
             configs is [var only]
             && _events.TrueForAll(static it => (it["http"] ?? it["signal"] ?? it["errorDetail"]) is null)
@@ -73,7 +73,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
 
         await (
             step["http"] is { } http ? (http["agent"] is null ? agents[0] : agent).PlayAsync(http)
-            : step["send"] is not null ? _streams[name].Call.SendAsync(RequestOf(step))
+            : step["send"] is not null ? _streams[name].Call.SendAsync(BuildRequest(step))
             : step["closeSend"] is not null ? _streams[name].Call.CloseSendAsync()
             : step["signal"] is not null ? TerminateAsync(agent)
             : Task.CompletedTask
@@ -86,16 +86,16 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
             : null;
     }
 
-    private DeltaDiscoveryRequest RequestOf(JsonNode step)
+    private DeltaDiscoveryRequest BuildRequest(JsonNode step)
     {
-        var type = UrlOf(step["send"]!.ToString());
+        var type = FindTypeUrl(step["send"]!.ToString());
         var request = new DeltaDiscoveryRequest
         {
             TypeUrl = type,
             Node = step["node"] is { } node ? Node.Parser.ParseJson(node.ToJsonString()) : null,
             ResponseNonce = step["responseNonce"]?.ToString() ?? "",
-            ResourceNamesSubscribe = { NamesOf(step["subscribe"]) },
-            ResourceNamesUnsubscribe = { NamesOf(step["unsubscribe"]) },
+            ResourceNamesSubscribe = { ListNames(step["subscribe"]) },
+            ResourceNamesUnsubscribe = { ListNames(step["unsubscribe"]) },
             ErrorDetail = step["errorDetail"] is { } error
                 ? new() { Code = (int)error["code"]!, Message = error["message"]!.ToString() }
                 : null,
@@ -120,10 +120,10 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         response.Resources.ToList().ForEach(it => _versions[(response.TypeUrl, it.Name)] = it.Version);
         var names = response.Resources.Select(static it => it.Name).Order(StringComparer.Ordinal);
         var isSame =
-            response.TypeUrl == UrlOf(step["recv"]!.ToString())
+            response.TypeUrl == FindTypeUrl(step["recv"]!.ToString())
             && response.Nonce == step["nonce"]!.ToString()
-            && names.SequenceEqual(NamesOf(step["resources"]))
-            && response.RemovedResources.Order(StringComparer.Ordinal).SequenceEqual(NamesOf(step["removed"]));
+            && names.SequenceEqual(ListNames(step["resources"]))
+            && response.RemovedResources.Order(StringComparer.Ordinal).SequenceEqual(ListNames(step["removed"]));
         return isSame
             ? null
             : $"got {response.TypeUrl} {response.Nonce} [{string.Join(' ', names)}] removed {response.RemovedResources}";
@@ -205,13 +205,13 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         };
         var options = new GrpcChannelOptions { HttpHandler = handler, DisposeHttpClient = true };
         using var call = new XdsCall(
-            GrpcChannel.ForAddress($"https://{agent.Host}:{agent.PortOf("grpc_tls")}", options),
+            GrpcChannel.ForAddress($"https://{agent.Host}:{agent.GetPort("grpc_tls")}", options),
             token: ""
         );
         await new EnvoyClient(call, new Node { Id = "web-sidecar-proxy" }).BeginAsync();
         return await call.ReadAsync().WaitAsync(RunningAgent.WaitMax) is null ? $"got {call.End}"
-            : NamesOf(step["dnsNames"])
-                .Concat(NamesOf(step["uris"]))
+            : ListNames(step["dnsNames"])
+                .Concat(ListNames(step["uris"]))
                 .All(it => shown.Contains(it, StringComparison.Ordinal))
                 ? null
             : $"the certificate is for {shown}";
@@ -232,11 +232,11 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         return task.IsCompleted;
     }
 
-    private static IEnumerable<string> NamesOf(JsonNode? list) =>
-        Scenario.ItemsOf(list).Select(static it => it.ToString());
+    private static IEnumerable<string> ListNames(JsonNode? list) =>
+        Scenario.ListItems(list).Select(static it => it.ToString());
 
     /// <summary>The recordings name a type by the last word of its URL.</summary>
-    private static string UrlOf(string type) =>
+    private static string FindTypeUrl(string type) =>
         ResourceTypes
             .All.Select(static it => it.Url())
             .FirstOrDefault(url => url.EndsWith($".{type}", StringComparison.Ordinal), type);

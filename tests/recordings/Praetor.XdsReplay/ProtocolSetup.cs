@@ -14,7 +14,7 @@ internal static class ProtocolSetup
           "LocalServiceAddress": "127.0.0.1", "LocalServicePort": 8080, "Upstreams": [{"DestinationName": "db", "LocalBindPort": 9191}]}
         """;
 
-    public static List<JsonObject> ConfigsOf(JsonObject recording)
+    public static List<JsonObject> BuildConfigs(JsonObject recording)
     {
         var server = Parse(
             """

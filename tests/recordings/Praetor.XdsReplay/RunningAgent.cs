@@ -42,7 +42,7 @@ public sealed class RunningAgent : IAsyncDisposable
         {
             if (_config[key] is JsonArray and [var host])
             {
-                _config[key] = new JsonArray($"{host}:{first?.PortOf(port)}");
+                _config[key] = new JsonArray($"{host}:{first?.GetPort(port)}");
             }
         }
 
@@ -93,7 +93,7 @@ public sealed class RunningAgent : IAsyncDisposable
         }
     }
 
-    public int PortOf(string name) => (int)_config["ports"]![name]!;
+    public int GetPort(string name) => (int)_config["ports"]![name]!;
 
     /// <summary>Waits until it has a leader, a CA and its own node in the catalog.</summary>
     public async Task ReadyAsync()
@@ -136,7 +136,7 @@ public sealed class RunningAgent : IAsyncDisposable
 
     public async Task<(int Status, byte[] Body)> CallAsync(string method, string path, byte[]? body, string token)
     {
-        using var request = new HttpRequestMessage(new HttpMethod(method), $"http://{Host}:{PortOf("http")}{path}")
+        using var request = new HttpRequestMessage(new HttpMethod(method), $"http://{Host}:{GetPort("http")}{path}")
         {
             Content = body is null ? null : new ByteArrayContent(body),
         };

@@ -27,19 +27,19 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     // The types of which the recorder has rejected the first response.
     private readonly HashSet<string> _rejected =
     [
-        .. ItemsOf(recording["requests"])
+        .. ListItems(recording["requests"])
             .Where(static it => it["errorDetail"] is not null)
             .Select(static it => it["typeUrl"]!.ToString()),
     ];
 
     public Task PlayAsync()
     {
-        foreach (var pointer in ItemsOf(recording["volatile"]))
+        foreach (var pointer in ListItems(recording["volatile"]))
         {
             MarkVolatile(pointer.ToString());
         }
 
-        var configs = ItemsOf(recording["agents"]).Select(static it => it["config"]!.AsObject()).ToList();
+        var configs = ListItems(recording["agents"]).Select(static it => it["config"]!.AsObject()).ToList();
 
         // What an agent remembers of an earlier case must not reach the one response that is rejected, nor outlast a
         // change of the CA.
@@ -51,21 +51,21 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
             : pool.OnNewAsync(configs, PlayAsync);
     }
 
-    public static IEnumerable<JsonNode> ItemsOf(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonNode>();
+    public static IEnumerable<JsonNode> ListItems(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonNode>();
 
     private async Task PlayAsync(IReadOnlyList<RunningAgent> agents)
     {
-        MovePort(agents[0].PortOf("grpc_tls"));
+        MovePort(agents[0].GetPort("grpc_tls"));
         await CallAsync(recording["setup"]);
-        var registration = ItemsOf(recording["setup"])
+        var registration = ListItems(recording["setup"])
             .LastOrDefault(it =>
                 (it["body"] as JsonObject)?["ID"]?.ToString() is { } id && id == recording["proxy"]?.ToString()
             );
-        using var call = new XdsCall(XdsCall.ChannelTo(AgentOf(registration)), recording["token"]?.ToString() ?? "");
+        using var call = new XdsCall(XdsCall.ChannelTo(FindAgent(registration)), recording["token"]?.ToString() ?? "");
         var envoy = new EnvoyClient(call, Node.Parser.ParseJson(recording["node"]!.ToJsonString()));
         await envoy.BeginAsync();
         await ExpectAsync(call, envoy, step: 0);
-        foreach (var (at, step) in ItemsOf(recording["steps"]).Index())
+        foreach (var (at, step) in ListItems(recording["steps"]).Index())
         {
             await CallAsync(step["calls"]);
             await ExpectAsync(call, envoy, at + 1);
@@ -86,22 +86,22 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
             }
         }
 
-        RunningAgent AgentOf(JsonNode? request) =>
+        RunningAgent FindAgent(JsonNode? request) =>
             agents
-                .Zip(ItemsOf(recording["agents"]))
+                .Zip(ListItems(recording["agents"]))
                 .FirstOrDefault(it => it.Second["name"]!.ToString() == request?["agent"]?.ToString())
                 .First
             ?? agents[0];
 
         async Task CallAsync(JsonNode? calls)
         {
-            foreach (var each in ItemsOf(calls))
+            foreach (var each in ListItems(calls))
             {
                 var filled = _saved.Aggregate(
                     each.ToJsonString(),
                     static (text, it) => text.Replace($"${{{it.Key}}}", it.Value, StringComparison.Ordinal)
                 );
-                var reply = await AgentOf(each).PlayAsync(JsonNode.Parse(filled)!);
+                var reply = await FindAgent(each).PlayAsync(JsonNode.Parse(filled)!);
                 foreach (var (key, field) in each["save"]?.AsObject() ?? [])
                 {
                     _saved[key] = JsonNode.Parse(reply)![field!.ToString()]!.ToString();
@@ -139,10 +139,10 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     {
         var again = new HashSet<(string, string)>();
         var before = _recorded.ToDictionary();
-        foreach (var response in ItemsOf(recording["responses"]).Where(it => (int)it["afterStep"]! == step))
+        foreach (var response in ListItems(recording["responses"]).Where(it => (int)it["afterStep"]! == step))
         {
             var type = response["typeUrl"]!.ToString();
-            foreach (var resource in ItemsOf(response["resources"]))
+            foreach (var resource in ListItems(response["resources"]))
             {
                 var key = (type, resource["name"]!.ToString());
                 _recorded[key] = resource["value"];
@@ -152,8 +152,8 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
                 }
             }
 
-            ItemsOf(response["removed"]).ToList().ForEach(removed => _recorded.Remove((type, removed.ToString())));
-            if (!ItemsOf(response["resources"]).Concat(ItemsOf(response["removed"])).Any())
+            ListItems(response["removed"]).ToList().ForEach(removed => _recorded.Remove((type, removed.ToString())));
+            if (!ListItems(response["resources"]).Concat(ListItems(response["removed"])).Any())
             {
                 again.Add((type, ""));
             }
@@ -170,15 +170,15 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
                 .SelectMany(key =>
                     differences.Between(
                         name,
-                        PlaceOf(key),
+                        FormatPlace(key),
                         _recorded.GetValueOrDefault(key),
                         _sent.GetValueOrDefault(key)
                     )
                 ),
-            .. again.Select(static key => $"{PlaceOf(key)} again").Where(place => !differences.Covers(name, place)),
+            .. again.Select(static key => $"{FormatPlace(key)} again").Where(place => !differences.Covers(name, place)),
         ];
 
-    private static string PlaceOf((string Type, string Name) key) => $"{key.Type.Split('.')[^1]}/{key.Name}";
+    private static string FormatPlace((string Type, string Name) key) => $"{key.Type.Split('.')[^1]}/{key.Name}";
 
     private static JsonNode? Decode(Resource resource)
     {
@@ -206,11 +206,11 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     private void MovePort(int port)
     {
         var addresses =
-            from response in ItemsOf(recording["responses"])
-            from resource in ItemsOf(response["resources"])
+            from response in ListItems(recording["responses"])
+            from resource in ListItems(response["resources"])
             where resource["name"]!.ToString().Contains(".peering.", StringComparison.Ordinal)
-            from locality in ItemsOf(resource["value"]!["endpoints"])
-            from endpoint in ItemsOf(locality["lbEndpoints"])
+            from locality in ListItems(resource["value"]!["endpoints"])
+            from endpoint in ListItems(locality["lbEndpoints"])
             select endpoint["endpoint"]!["address"]!["socketAddress"]!;
         addresses.Where(static it => (int)it["portValue"]! == 8503).ToList().ForEach(it => it["portValue"] = port);
     }

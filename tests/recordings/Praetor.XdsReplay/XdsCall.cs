@@ -30,7 +30,7 @@ public sealed class XdsCall : IDisposable
     /// <param name="from">The local address; null for the system's choice.</param>
     public static GrpcChannel ChannelTo(RunningAgent agent, IPAddress? from = null) =>
         GrpcChannel.ForAddress(
-            $"http://{agent.Host}:{agent.PortOf("grpc")}",
+            $"http://{agent.Host}:{agent.GetPort("grpc")}",
             new GrpcChannelOptions
             {
                 DisposeHttpClient = true,

@@ -48,7 +48,7 @@ internal sealed record GossipFuzzRun(int Count, int Seed)
     /// <returns>Whether the memory stayed flat; a crash is not caught.</returns>
     public bool Run(TextWriter output)
     {
-        var fuzzes = GossipFuzz.OfAllPools(Seed);
+        var fuzzes = GossipFuzz.CreateForAllPools(Seed);
         var live = new List<long>();
         for (var round = 0; round < Count; round++)
         {

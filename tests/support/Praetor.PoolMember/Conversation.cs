@@ -175,9 +175,9 @@ internal sealed class Conversation(
     private JsonNode RoundTrip(string one, string other)
     {
         var view = pool.View;
-        return PlaceOf(one) is { } from && PlaceOf(other) is { } to ? from.SecondsTo(to) : "unknown";
+        return FindPlace(one) is { } from && FindPlace(other) is { } to ? from.SecondsTo(to) : "unknown";
 
-        Coordinate? PlaceOf(string name) => name == settings.Name ? view.Place : view.Places.GetValueOrDefault(name);
+        Coordinate? FindPlace(string name) => name == settings.Name ? view.Place : view.Places.GetValueOrDefault(name);
     }
 
     private static string Text(byte[]? payload) => Encoding.UTF8.GetString(payload ?? []);

@@ -64,7 +64,7 @@ internal sealed class MemberSettings
             Member = new SerfOptions
             {
                 Name = Name,
-                Address = GossipAddress.Of(address),
+                Address = GossipAddress.FromEndPoint(address),
                 LeavePropagateDelay = TimeSpan.FromSeconds(1),
                 ReconnectInterval = TimeSpan.FromSeconds(1),
                 Tags = _flags

@@ -30,7 +30,7 @@ public sealed class ReloadTests
     public void A_reload_changes_node_settings_and_definitions_together() =>
         Live(async agent =>
         {
-            var config = ConfigOf(
+            var config = LoadConfig(
                 """
                 node_meta = { color = "blue" }
                 service { name = "web", port = 81, connect { sidecar_service {} } }
@@ -51,7 +51,7 @@ public sealed class ReloadTests
     public void A_sidecar_keeps_its_port_when_another_is_defined_before_it() =>
         Live(async agent =>
         {
-            var config = ConfigOf(
+            var config = LoadConfig(
                 """
                 service { name = "api", connect { sidecar_service {} } }
                 service { name = "web", connect { sidecar_service {} } }
@@ -87,7 +87,7 @@ public sealed class ReloadTests
         {
             agent.Local.Change(static view => view with { IsNodeInSync = true });
             var (config, view, counts) = (agent.Config, agent.Local.View, agent.CheckCounts);
-            var rejected = ConfigOf(
+            var rejected = LoadConfig(
                 $$"""
                 node_meta = { color = "blue" }
                 discard_check_output = true
@@ -109,7 +109,7 @@ public sealed class ReloadTests
             Assert.Equal("is kept", agent.Local.View.Check("alone")?.Check.Output);
         });
 
-    private static AgentConfig ConfigOf(string text)
+    private static AgentConfig LoadConfig(string text)
     {
         var outcome = new ScriptedMachine()
             .With("a.hcl", "ports { sidecar_min_port = 21000, sidecar_max_port = 21001 }\n" + text)
@@ -123,9 +123,9 @@ public sealed class ReloadTests
             {
                 using var stopping = new CancellationTokenSource();
                 const string NodeId = "6b1d4f9e-0c52-4a7e-9d3b-0d9a6a3b2c11";
-                var config = ConfigOf(Before);
+                var config = LoadConfig(Before);
                 await using var pools = new AgentPools(
-                    LonePool.Of("alpha", MemberTags.InDatacenter(config, NodeId), _world),
+                    LonePool.Create("alpha", MemberTags.InDatacenter(config, NodeId), _world),
                     Wan: null
                 );
                 var agent = new LocalAgent(

@@ -21,7 +21,7 @@ public sealed class RecordedCommandTests
     {
         var recorded = RecordedCase.Load(file).Single(recorded => recorded.Name == name);
 
-        var run = await CliRun.OfAsync(recorded.Line, recorded.Exchanges, recorded.Environment, recorded.Input);
+        var run = await CliRun.RunAsync(recorded.Line, recorded.Exchanges, recorded.Environment, recorded.Input);
 
         Assert.Empty(run.Agent.Surprises);
         Assert.Empty(run.Agent.Missing);

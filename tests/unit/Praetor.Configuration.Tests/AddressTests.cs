@@ -354,7 +354,7 @@ public sealed class AddressTests
         var machine = new ScriptedMachine().With("a.json", """{"data_dir": "/d", "retry_join": ["10.0.0.1"]}""");
         machine.Interfaces.RemoveAll(one => !one.IsLoopback);
 
-        Assert.True(ConfigValidation.Of(["a.json"], "", true, machine, machine).IsValid);
+        Assert.True(ConfigValidation.Run(["a.json"], "", true, machine, machine).IsValid);
     }
 
     /// <summary>Bug: every reload failed after Docker had added its bridge.</summary>

@@ -82,7 +82,7 @@ internal static class ConfigReference
         page.Append("| Setting | Type | Default | Description |\n| --- | --- | --- | --- |\n");
         foreach (var key in keys)
         {
-            var description = ReferencePage.MarkdownOf(key.Help) + key.RangeText + Remarks(key);
+            var description = ReferencePage.ToMarkdown(key.Help) + key.RangeText + Remarks(key);
             page.Append("| ")
                 .AppendJoin(" | ", Code(key.Path), key.TypeName, Code(key.DefaultText), description)
                 .Append(" |\n");

@@ -14,10 +14,10 @@ namespace Praetor.Configuration.Tests;
 internal static class ConfigText
 {
     /// <summary>What the parts of the agent are given.</summary>
-    public static string OfSettings(AgentConfig config) => Show(config with { Warnings = [] });
+    public static string FormatSettings(AgentConfig config) => Show(config with { Warnings = [] });
 
-    public static string Of(AgentConfig config) =>
-        OfSettings(config)
+    public static string Format(AgentConfig config) =>
+        FormatSettings(config)
         + string.Concat(
             AgentKeys
                 .Schema.Keys.Where(key => key.Standing != KeyStanding.Internal && config.Raw.Has(key))

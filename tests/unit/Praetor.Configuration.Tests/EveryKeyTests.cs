@@ -20,7 +20,7 @@ public sealed class EveryKeyTests
     public void Every_config_key_of_Consul_is_read_from_JSON_and_HCL_into_the_configuration(string path)
     {
         var sample = Samples().Single(sample => sample.Path == path);
-        var without = ConfigText.Of(Load("a.json", sample.Base()).Config!);
+        var without = ConfigText.Format(Load("a.json", sample.Base()).Config!);
         var outcomes = Files.Select(file => Load(file, sample.Document())).ToList();
 
         if (GetRejection(path) is { } rejection)
@@ -30,7 +30,7 @@ public sealed class EveryKeyTests
         }
 
         Assert.All(outcomes, outcome => Assert.Equal("", outcome.ErrorText));
-        var shown = outcomes.Select(outcome => ConfigText.Of(outcome.Config!)).Distinct();
+        var shown = outcomes.Select(outcome => ConfigText.Format(outcome.Config!)).Distinct();
         var with = Assert.Single(shown);
         var warnings = outcomes.SelectMany(outcome => outcome.Warnings).ToList();
         switch (sample.Note.Split(' '))
@@ -123,7 +123,7 @@ public sealed class EveryKeyTests
                     )
                 );
                 var without = Load("a.json", sample.Base(), role).Config!;
-                var isUsed = ConfigText.OfSettings(config) != ConfigText.OfSettings(without);
+                var isUsed = ConfigText.FormatSettings(config) != ConfigText.FormatSettings(without);
                 Assert.True(isWarnedOf || (isObeyed && (isUsed || IsDefaultOfRole(key.Path, isServer))), sample.Path);
             }
         );
@@ -184,7 +184,7 @@ public sealed class EveryKeyTests
         );
 
         static string Section(string page, string heading) =>
-            File.ReadAllText(ReferencePage.PathOf($"../{page}")).Split($"# {heading}")[1].Split("\n#")[0];
+            File.ReadAllText(ReferencePage.GetPath($"../{page}")).Split($"# {heading}")[1].Split("\n#")[0];
     }
 
     private static bool Covers(ConfigKey key, string path) =>
@@ -231,7 +231,7 @@ public sealed class EveryKeyTests
         document["data_dir"] ??= "/d";
         var text = file.EndsWith(".json", StringComparison.Ordinal)
             ? JsonSerializer.Serialize(document)
-            : HclText.Of(document);
+            : HclText.Format(document);
         return new ScriptedMachine().With(file, text).Load(["-config-file", file, .. flags]);
     }
 

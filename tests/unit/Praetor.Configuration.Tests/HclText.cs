@@ -7,7 +7,7 @@ namespace Praetor.Configuration.Tests;
 /// <summary>Writes a JSON document as HCL, with blocks where an author would use blocks.</summary>
 internal static class HclText
 {
-    public static string Of(JsonObject document)
+    public static string Format(JsonObject document)
     {
         var text = new StringBuilder();
         foreach (var (name, value) in document)
@@ -23,7 +23,7 @@ internal static class HclText
         switch (value)
         {
             case JsonObject block:
-                text.Append(name).Append(" {\n").Append(Of(block)).Append("}\n");
+                text.Append(name).Append(" {\n").Append(Format(block)).Append("}\n");
                 break;
             case JsonArray { Count: > 0 } blocks when blocks[0] is JsonObject:
                 foreach (var block in blocks)

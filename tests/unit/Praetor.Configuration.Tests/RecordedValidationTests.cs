@@ -107,8 +107,8 @@ public sealed class RecordedValidationTests
     [Fact]
     public void Quiet_validation_prints_nothing_for_a_valid_configuration()
     {
-        Assert.Equal(0, Say(ConfigValidation.Of(["/t/good"], "", true, Machine, Machine)));
-        Assert.Equal(1, Say(ConfigValidation.Of(["/t/bad"], "", true, Machine, Machine)));
+        Assert.Equal(0, Say(ConfigValidation.Run(["/t/good"], "", true, Machine, Machine)));
+        Assert.Equal(1, Say(ConfigValidation.Run(["/t/bad"], "", true, Machine, Machine)));
     }
 
     [Fact]
@@ -116,11 +116,11 @@ public sealed class RecordedValidationTests
     {
         Assert.Equal(
             ["Must specify at least one config file or directory"],
-            ConfigValidation.Of([], "", false, Machine, Machine).Errors
+            ConfigValidation.Run([], "", false, Machine, Machine).Errors
         );
         Assert.Equal(
             ["-config-format must be either 'hcl' or 'json"],
-            ConfigValidation.Of(["/t/conf.txt"], "yaml", false, Machine, Machine).Errors
+            ConfigValidation.Run(["/t/conf.txt"], "yaml", false, Machine, Machine).Errors
         );
     }
 
@@ -132,7 +132,7 @@ public sealed class RecordedValidationTests
         Assert.Equal("/x", AgentConfigLoader.Load(input, Machine, Machine).Config!.Node.DataDirectory);
     }
 
-    private static ConfigValidation Validate(string path) => ConfigValidation.Of([path], "", false, Machine, Machine);
+    private static ConfigValidation Validate(string path) => ConfigValidation.Run([path], "", false, Machine, Machine);
 
     private static int Say(ConfigValidation validation) => validation.Errors.Count + validation.Output.Count;
 }

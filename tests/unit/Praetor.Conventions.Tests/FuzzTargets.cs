@@ -23,7 +23,7 @@ public sealed partial class FuzzTargets
         var decoders = Repository
             .Files("src", ".cs")
             .SelectMany(static file =>
-                Decoder().Matches(file.Text).Select(found => (file.Path, Type: TypeOf(file.Text, found)))
+                Decoder().Matches(file.Text).Select(found => (file.Path, Type: FindType(file.Text, found)))
             )
             .Distinct()
             .ToList();
@@ -53,7 +53,7 @@ public sealed partial class FuzzTargets
     }
 
     /// <summary>The nearest type above the method that is indented less.</summary>
-    private static string TypeOf(string text, Match method) =>
+    private static string FindType(string text, Match method) =>
         TypeName()
             .Matches(text)
             .Last(type => type.Index < method.Index && type.Groups[1].Length < method.Groups[1].Length)

@@ -10,7 +10,7 @@ public sealed partial class ProjectDiagram
     public void Diagram_shows_the_references_of_the_projects()
     {
         var path = Path.Combine(Repository.Root, "docs/architecture.md");
-        var diagram = DiagramOf(ReadReferences());
+        var diagram = DrawDiagram(ReadReferences());
         if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_DOCS") == "1")
         {
             File.WriteAllText(path, GeneratedBlock().Replace(File.ReadAllText(path), diagram));
@@ -33,7 +33,7 @@ public sealed partial class ProjectDiagram
         ).ToLookup(it => it.Source, it => it.Target);
 
     /// <summary>Draws a reference only if no other reference of the same project leads to its target.</summary>
-    private static string DiagramOf(ILookup<string, string> references)
+    private static string DrawDiagram(ILookup<string, string> references)
     {
         var lines =
             from project in references

@@ -81,7 +81,7 @@ public sealed partial class SurfaceTable
             from row in keys
             where !IsExcused(row) && row[2] != TestOfAllKeys
             let names = string.Join('|', flags[row[1]].Append(LastWord(row[1])).Select(Regex.Escape))
-            where !Drivers(row).SelectMany(TextsOf).Any(text => Regex.IsMatch(text, $@"(?<![\w-])({names})(?![\w-])"))
+            where !Drivers(row).SelectMany(ReadTexts).Any(text => Regex.IsMatch(text, $@"(?<![\w-])({names})(?![\w-])"))
             select $"{Core}: {row[1]}: {row[2]} does not set the key"
         );
     }
@@ -103,7 +103,7 @@ public sealed partial class SurfaceTable
         : driver.Contains('/', StringComparison.Ordinal) ? _steps.Contains(driver)
         : _tests.Contains(driver);
 
-    private IEnumerable<string> TextsOf(string driver) =>
+    private IEnumerable<string> ReadTexts(string driver) =>
         driver.Split('/') switch
         {
             ["tests", ..] => [Read(driver)],

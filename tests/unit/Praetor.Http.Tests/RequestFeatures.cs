@@ -7,7 +7,7 @@ namespace Praetor.Http.Tests;
 /// <summary>A request without a connection, whose response is discarded.</summary>
 internal static class RequestFeatures
 {
-    public static FeatureCollection Of(string method)
+    public static FeatureCollection Create(string method)
     {
         var features = new FeatureCollection();
         features.Set<IHttpRequestFeature>(new HttpRequestFeature { Method = method });

@@ -47,9 +47,9 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     {
         _response = response;
         const string NodeId = "6b1d4f9e-0c52-4a7e-9d3b-0d9a6a3b2c11";
-        var parsed = ConfigOf(config);
+        var parsed = LoadConfig(config);
         _pools = new AgentPools(
-            LonePool.Of("alpha", MemberTags.InDatacenter(parsed, NodeId), TimeProvider.System),
+            LonePool.Create("alpha", MemberTags.InDatacenter(parsed, NodeId), TimeProvider.System),
             Wan: null
         );
         Telemetry = new AgentTelemetry(parsed.Telemetry, "machine", TelemetryClock);
@@ -89,7 +89,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
             ),
             this
         );
-        Routes = [.. HttpApi.RoutesOf(new ApiSettings(), agent)];
+        Routes = [.. HttpApi.BuildRoutes(new ApiSettings(), agent)];
         _server = HttpApi.Create(
             [new IPEndPoint(IPAddress.Loopback, 0)],
             new ApiSettings(),
@@ -178,7 +178,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
         Telemetry.Dispose();
     }
 
-    private static AgentConfig ConfigOf(string text)
+    private static AgentConfig LoadConfig(string text)
     {
         var flags = new AgentFlags();
         string[] line = ["-dev", "-node=alpha", "-hcl", text];

@@ -58,7 +58,7 @@ public sealed class ScriptProbeTests
             var child = await UntilAsync(() => File.ReadAllText(file).Trim(), static text => text.Length > 0);
             given.Cancel();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => probe);
-            await UntilAsync(() => StateOf(child), static state => state is "gone" or "Z");
+            await UntilAsync(() => ReadState(child), static state => state is "gone" or "Z");
         }
         finally
         {
@@ -86,7 +86,7 @@ public sealed class ScriptProbeTests
         );
     }
 
-    private static string StateOf(string id)
+    private static string ReadState(string id)
     {
         try
         {

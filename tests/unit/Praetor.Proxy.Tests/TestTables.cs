@@ -43,7 +43,7 @@ internal sealed class TestTables
 
     public ProxyTables Tables { get; }
 
-    public static Resource ResourceOf(string name, IMessage message) =>
+    public static Resource BuildResource(string name, IMessage message) =>
         new()
         {
             Name = name,
@@ -53,7 +53,7 @@ internal sealed class TestTables
 
     /// <summary>Returns why it was rejected; null if it is in force.</summary>
     public string? Put(string name, IMessage message) =>
-        Tables.Apply(Any.Pack(message).TypeUrl, [ResourceOf(name, message)], []).SingleOrDefault();
+        Tables.Apply(Any.Pack(message).TypeUrl, [BuildResource(name, message)], []).SingleOrDefault();
 
     /// <summary>The same for JSON, in which <c>'</c> stands for a quote.</summary>
     public string? Put<T>(string name, string json)

@@ -9,13 +9,13 @@ public sealed class ComparisonTests
 {
     private const string Id = "dock-1:plain:80";
 
-    private static readonly Container Plain = Scene.ContainerOf("plain");
+    private static readonly Container Plain = Scene.ReadContainer("plain");
 
     [Fact]
     public void Service_of_a_container_that_has_exited_is_removed_whatever_its_ID_issue_193()
     {
         var scene = new Scene();
-        scene.Run(Scene.ContainerOf("named"));
+        scene.Run(Scene.ReadContainer("named"));
         Assert.Equal("+shop-1", scene.Round());
 
         (scene.Containers, scene.Machine) = (new(), scene.Machine with { HostName = "recreated" });
@@ -117,7 +117,7 @@ public sealed class ComparisonTests
     {
         var scene = Running(Plain with { NetworkMode = "container:not-published", Addresses = [] });
 
-        scene.Run(Scene.ContainerOf("not-published"));
+        scene.Run(Scene.ReadContainer("not-published"));
         scene.Round();
 
         Assert.Equal("172.17.0.2", scene.Services[Id].Address);
@@ -210,7 +210,7 @@ public sealed class ComparisonTests
     {
         var scene = new Scene();
         scene.Run(Plain);
-        scene.Run(Scene.ContainerOf("named"));
+        scene.Run(Scene.ReadContainer("named"));
         scene.Run(Plain with { Id = new string('a', 64), Image = "gliderlabs/registrator", IsRunning = false });
         scene.Run(Plain with { Id = new string('b', 64), IsRunning = false });
         string[] others = ["bbbbbbbbbbbb:app:80", "cccccccccccc:app:80", "dock-1:web", "dock-2:gone:80", "web"];
@@ -232,7 +232,7 @@ public sealed class ComparisonTests
         var inspection = Scene.Recorded["host-network"]["inspect"]!.DeepClone();
         inspection["Config"]![field] = new JsonArray(program, "consul://");
 
-        Assert.Empty(Running(Container.Of(Scene.JsonOf(inspection))).Services);
+        Assert.Empty(Running(Container.FromInspection(Scene.ToEngineJson(inspection))).Services);
     }
 
     [Fact]
@@ -240,7 +240,7 @@ public sealed class ComparisonTests
     {
         var scene = new Scene();
         scene.Hold("shop-1", "shop");
-        scene.Run(Scene.ContainerOf("named"));
+        scene.Run(Scene.ReadContainer("named"));
 
         Assert.Equal("", scene.Round());
     }
@@ -265,7 +265,7 @@ public sealed class ComparisonTests
     {
         var scene = new Scene();
         scene.Hold("shop-1", "database", 5432);
-        scene.Run(Scene.ContainerOf("named"));
+        scene.Run(Scene.ReadContainer("named"));
 
         Assert.Equal("", scene.Round(sweeps: true));
         Assert.Contains("another program", Assert.Single(scene.Notes), StringComparison.Ordinal);

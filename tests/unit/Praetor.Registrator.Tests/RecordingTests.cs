@@ -23,8 +23,8 @@ public sealed class RecordingTests
     {
         var row = Scene.Recorded[name];
         var scene = new Scene([.. row["flags"]!.AsArray().Select(static flag => (string)flag!)]);
-        var tags = await scene.Settings.Tags.ExecuteAsync(Scene.JsonOf(row["inspect"]!), new FakeWeb(), default);
-        var container = scene.Run(Scene.ContainerOf(name) with { Tags = tags });
+        var tags = await scene.Settings.Tags.ExecuteAsync(Scene.ToEngineJson(row["inspect"]!), new FakeWeb(), default);
+        var container = scene.Run(Scene.ReadContainer(name) with { Tags = tags });
         var requests = row["onStart"]!.ToJsonString();
         if (Faults.TryGetValue(name, out var fault))
         {
@@ -47,8 +47,8 @@ public sealed class RecordingTests
     [Fact]
     public void Recorded_events_of_a_container_are_understood()
     {
-        var id = Scene.ContainerOf("plain").Id;
-        var events = Scene.JsonOf(Scene.Recorded["engine"]["eventsOfPlain"]!).Items.Select(ContainerEvent.Of);
+        var id = Scene.ReadContainer("plain").Id;
+        var events = Scene.ToEngineJson(Scene.Recorded["engine"]["eventsOfPlain"]!).Items.Select(ContainerEvent.Parse);
 
         Assert.Equal(
             [new ContainerEvent.Changed(id), new ContainerEvent.Signalled(id, 9), new ContainerEvent.Ended(id, 137)],

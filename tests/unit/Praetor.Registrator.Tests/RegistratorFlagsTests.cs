@@ -12,7 +12,7 @@ public sealed class RegistratorFlagsTests
     [InlineData("consul-unix:///run/consul.sock", "unix:///run/consul.sock", false)]
     public void Uri_names_the_agent(string uri, string address, bool usesTls)
     {
-        var agent = Scene.SettingsOf(uri, [], ("CONSUL_HTTP_ADDR", "default:1"), ("CONSUL_HTTP_TOKEN", "secret")).Agent;
+        var agent = Scene.ParseSettings(uri, [], ("CONSUL_HTTP_ADDR", "default:1"), ("CONSUL_HTTP_TOKEN", "secret")).Agent;
 
         Assert.Equal((address, usesTls, "secret"), (agent.Address, agent.UseTls, agent.Token));
     }
@@ -28,7 +28,7 @@ public sealed class RegistratorFlagsTests
     public void Wrong_value_is_rejected(string uri, string line, string words) =>
         Assert.Contains(
             words,
-            Assert.Throws<FormatException>(() => Scene.SettingsOf(uri, line.Split(' '))).Message,
+            Assert.Throws<FormatException>(() => Scene.ParseSettings(uri, line.Split(' '))).Message,
             StringComparison.Ordinal
         );
 }

@@ -22,7 +22,7 @@ internal sealed class Scene(params string[] flags)
         .Select(static line => JsonNode.Parse(line)!)
         .ToDictionary(static row => (string)row["id"]!);
 
-    public RegistratorSettings Settings { get; } = SettingsOf("consul://", flags);
+    public RegistratorSettings Settings { get; } = ParseSettings("consul://", flags);
 
     public KnownContainers Containers { get; set; } = new();
 
@@ -45,17 +45,17 @@ internal sealed class Scene(params string[] flags)
 
     public List<string> Notes { get; private set; } = [];
 
-    public static RegistratorSettings SettingsOf(string uri, string[] line, params (string, string)[] environment)
+    public static RegistratorSettings ParseSettings(string uri, string[] line, params (string, string)[] environment)
     {
         var set = new GoFlagSet();
         var declared = new RegistratorFlags(set);
         Assert.Equal(FlagOutcome.Parsed, set.Parse(line));
-        return declared.SettingsOf(uri, environment.ToDictionary().GetValueOrDefault, NullLogger.Instance);
+        return declared.BuildSettings(uri, environment.ToDictionary().GetValueOrDefault, NullLogger.Instance);
     }
 
-    public static EngineJson JsonOf(JsonNode node) => EngineJson.Of(Encoding.UTF8.GetBytes(node.ToJsonString()));
+    public static EngineJson ToEngineJson(JsonNode node) => EngineJson.Parse(Encoding.UTF8.GetBytes(node.ToJsonString()));
 
-    public static Container ContainerOf(string row) => Container.Of(JsonOf(Recorded[row]["inspect"]!));
+    public static Container ReadContainer(string row) => Container.FromInspection(ToEngineJson(Recorded[row]["inspect"]!));
 
     public Container Run(Container container)
     {
@@ -94,7 +94,7 @@ internal sealed class Scene(params string[] flags)
 
     private string Apply(ServiceChange change)
     {
-        var check = ServiceChange.CheckIdOf(change.Id);
+        var check = ServiceChange.FormatCheckId(change.Id);
         switch (change)
         {
             case ServiceChange.Register register:

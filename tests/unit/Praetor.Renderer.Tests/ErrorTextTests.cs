@@ -26,6 +26,6 @@ public sealed class ErrorTextTests
     public void Error_shows_neither_a_secret_nor_a_value_derived_from_one(string cause, string secret, string shown) =>
         Assert.Equal(
             $"in: execute: at <f \"int\">: {shown}",
-            ErrorText.Of("in", "execute", new TemplateException($"at <f \"int\">: {cause}"), [secret])
+            ErrorText.Format("in", "execute", new TemplateException($"at <f \"int\">: {cause}"), [secret])
         );
 }

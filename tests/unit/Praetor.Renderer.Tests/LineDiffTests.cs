@@ -13,5 +13,5 @@ public sealed class LineDiffTests
     [InlineData("a\n", "", "@@ -1,1 +0,0 @@\n-a\n")]
     [InlineData("a\rb\r\n", "a\rb\n", "@@ -1,1 +1,1 @@\n-a\rb\r\n+a\rb\n")]
     public void Hunks_match_the_output_of_diff(string before, string after, string expected) =>
-        Assert.Equal(expected, LineDiff.Of(before, after));
+        Assert.Equal(expected, LineDiff.Compute(before, after));
 }

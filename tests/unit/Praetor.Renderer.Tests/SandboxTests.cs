@@ -27,18 +27,18 @@ public sealed class SandboxTests : IDisposable
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows requires a privilege to create symbolic links.");
         _root = Directory.CreateTempSubdirectory("praetor-sandbox-").FullName;
-        Directory.CreateDirectory(PathOf("box/inner"));
-        Directory.CreateDirectory(PathOf("box-private"));
-        File.WriteAllText(PathOf("box/public"), Public);
-        File.WriteAllText(PathOf("box/inner/public"), Public);
-        File.WriteAllText(PathOf("box-private/secret"), Secret);
-        File.WriteAllText(PathOf("secret"), Secret);
-        File.CreateSymbolicLink(PathOf("box/link-to-public"), "inner/public");
-        File.CreateSymbolicLink(PathOf("box/link-to-secret"), PathOf("secret"));
-        File.CreateSymbolicLink(PathOf("box/relative-link-to-secret"), "../secret");
-        File.CreateSymbolicLink(PathOf("box/link-to-link"), "link-to-secret");
-        Directory.CreateSymbolicLink(PathOf("box/link-to-sibling"), "../box-private");
-        Directory.CreateSymbolicLink(PathOf("link-to-box"), "box");
+        Directory.CreateDirectory(GetPath("box/inner"));
+        Directory.CreateDirectory(GetPath("box-private"));
+        File.WriteAllText(GetPath("box/public"), Public);
+        File.WriteAllText(GetPath("box/inner/public"), Public);
+        File.WriteAllText(GetPath("box-private/secret"), Secret);
+        File.WriteAllText(GetPath("secret"), Secret);
+        File.CreateSymbolicLink(GetPath("box/link-to-public"), "inner/public");
+        File.CreateSymbolicLink(GetPath("box/link-to-secret"), GetPath("secret"));
+        File.CreateSymbolicLink(GetPath("box/relative-link-to-secret"), "../secret");
+        File.CreateSymbolicLink(GetPath("box/link-to-link"), "link-to-secret");
+        Directory.CreateSymbolicLink(GetPath("box/link-to-sibling"), "../box-private");
+        Directory.CreateSymbolicLink(GetPath("link-to-box"), "box");
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
@@ -52,7 +52,7 @@ public sealed class SandboxTests : IDisposable
     [InlineData("box/", "box/public")]
     [InlineData("link-to-box", "box/public")]
     public async Task File_inside_the_sandbox_is_read(string sandbox, string path) =>
-        Assert.Equal(Public, await RenderAsync(Load(CallOf(PathOf(path)), PathOf(sandbox))));
+        Assert.Equal(Public, await RenderAsync(Load(FormatCall(GetPath(path)), GetPath(sandbox))));
 
     [Theory]
     [InlineData("box", "secret")]
@@ -68,11 +68,11 @@ public sealed class SandboxTests : IDisposable
     [InlineData("link-to-box", "secret")]
     public async Task File_outside_the_sandbox_is_rejected(string sandbox, string path)
     {
-        var call = CallOf(PathOf(path));
+        var call = FormatCall(GetPath(path));
 
         // The first template also leaves the file's content in the query table, which all templates of a process share.
         Assert.Equal(Secret, await RenderAsync(Load(call, sandbox: "")));
-        await AssertRejectedAsync(Load(call, PathOf(sandbox)));
+        await AssertRejectedAsync(Load(call, GetPath(sandbox)));
     }
 
     /// <summary>
@@ -80,15 +80,15 @@ public sealed class SandboxTests : IDisposable
     /// </summary>
     [Fact]
     public async Task Parent_of_a_linked_directory_outside_the_sandbox_is_rejected() =>
-        await AssertRejectedAsync(Load(CallOf(PathOf("box/link-to-sibling/../secret")), PathOf("box")));
+        await AssertRejectedAsync(Load(FormatCall(GetPath("box/link-to-sibling/../secret")), GetPath("box")));
 
     [Fact]
     public async Task Relative_paths_are_resolved_before_they_are_compared()
     {
-        Assert.Equal(Public, await RenderAsync(Load(CallOf(Relative("box/public")), Relative("box"))));
-        await AssertRejectedAsync(Load(CallOf(Relative("box") + "/../secret"), Relative("box")));
+        Assert.Equal(Public, await RenderAsync(Load(FormatCall(Relative("box/public")), Relative("box"))));
+        await AssertRejectedAsync(Load(FormatCall(Relative("box") + "/../secret"), Relative("box")));
 
-        string Relative(string path) => Path.GetRelativePath(Environment.CurrentDirectory, PathOf(path));
+        string Relative(string path) => Path.GetRelativePath(Environment.CurrentDirectory, GetPath(path));
     }
 
     [Theory]
@@ -102,13 +102,13 @@ public sealed class SandboxTests : IDisposable
         await AssertRejectedAsync(Reading("secret"));
 
         LoadedTemplate Reading(string path) =>
-            Load(text.Replace("PATH", PathOf(path), StringComparison.Ordinal), PathOf("box"));
+            Load(text.Replace("PATH", GetPath(path), StringComparison.Ordinal), GetPath("box"));
     }
 
     [Fact]
     public async Task Sandbox_that_does_not_exist_allows_no_file()
     {
-        var template = Load(CallOf(PathOf("secret")), PathOf("missing"));
+        var template = Load(FormatCall(GetPath("secret")), GetPath("missing"));
 
         await Assert.ThrowsAsync<RendererException>(() => RenderAsync(template));
         Assert.Empty(template.Queries.Used);
@@ -117,20 +117,20 @@ public sealed class SandboxTests : IDisposable
     [Fact]
     public async Task File_that_is_replaced_by_a_link_to_the_outside_is_not_read_again()
     {
-        var template = Load(CallOf(PathOf("box/public")), PathOf("box"));
+        var template = Load(FormatCall(GetPath("box/public")), GetPath("box"));
         Assert.Equal(Public, await RenderAsync(template));
         var query = Assert.Single(template.Queries.Used).Query;
 
-        File.Delete(PathOf("box/public"));
-        File.CreateSymbolicLink(PathOf("box/public"), PathOf("secret"));
+        File.Delete(GetPath("box/public"));
+        File.CreateSymbolicLink(GetPath("box/public"), GetPath("secret"));
 
         var failure = await Assert.ThrowsAsync<ApiException>(() => ReadAsync(query));
         Assert.Contains("is outside of sandbox", failure.Message, StringComparison.Ordinal);
     }
 
-    private string PathOf(string path) => Path.Combine(_root, path);
+    private string GetPath(string path) => Path.Combine(_root, path);
 
-    private static string CallOf(string path) => $$$"""{{ file "{{{path}}}" }}""";
+    private static string FormatCall(string path) => $$$"""{{ file "{{{path}}}" }}""";
 
     private LoadedTemplate Load(string contents, string sandbox)
     {

@@ -63,7 +63,7 @@ public sealed class SettingTests
     [InlineData(true, "-consul-ssl-verify=false")]
     [InlineData(false, "-consul-ssl-ca-cert=a", "-consul-ssl=false")]
     public void Any_setting_of_TLS_turns_it_on_unless_it_is_turned_off(bool usesTls, params string[] line) =>
-        Assert.Equal(usesTls, ServerSettings.OfConsul(Read(line), new ClientSettings()).UseTls);
+        Assert.Equal(usesTls, ServerSettings.ForConsul(Read(line), new ClientSettings()).UseTls);
 
     [Fact]
     public void Variable_with_an_invalid_boolean_is_ignored_with_a_warning()
@@ -88,7 +88,7 @@ public sealed class SettingTests
     {
         var values = Read([], ("CT_LOCAL_CONFIG", """consul { address = "" }"""));
 
-        Assert.Equal("a:1", ServerSettings.OfConsul(values, new ClientSettings { Address = "a:1" }).Address);
+        Assert.Equal("a:1", ServerSettings.ForConsul(values, new ClientSettings { Address = "a:1" }).Address);
     }
 
     [Fact]
@@ -134,7 +134,7 @@ public sealed class SettingTests
             Introduction.ReplaceLineEndings("\n"),
             "## Flags without a setting\n\n| Flag | Description |\n| --- | --- |",
             .. own.Select(flag =>
-                $"| `{$"-{flag.Name} {flag.Kind}".Trim()}` | {ReferencePage.MarkdownOf(flag.Help)} |"
+                $"| `{$"-{flag.Name} {flag.Kind}".Trim()}` | {ReferencePage.ToMarkdown(flag.Help)} |"
             ),
             .. Table("Global settings", SettingTable.Global),
             .. Table("A `template` block", SettingTable.OfTemplate),
@@ -147,7 +147,7 @@ public sealed class SettingTests
         settings
             .Select(it =>
                 $"| `{it.Key}`{(it.OldName.Length > 0 ? $", formerly `{it.OldName}`" : "")} | {it.Kind.ToString().ToLowerInvariant()} | {Code("", it.Default)} "
-                + $"| {$"{Code("-", it.Flags)} {Code("", it.Variables)}".Trim()} | {(it.HasNoEffect ? "Ignored with a warning." : ReferencePage.MarkdownOf(it.Help))} |"
+                + $"| {$"{Code("-", it.Flags)} {Code("", it.Variables)}".Trim()} | {(it.HasNoEffect ? "Ignored with a warning." : ReferencePage.ToMarkdown(it.Help))} |"
             )
             .Prepend(
                 $"\n## {title}\n\n| Setting | Type | Default | Flags and variables | Description |\n| --- | --- | --- | --- | --- |"

@@ -6,8 +6,8 @@ namespace Praetor.Renderer.Tests;
 
 public sealed class WriteScheduleTests
 {
-    private readonly TemplateSettings _slow = TemplateOf("wait = \"2s:5s\"");
-    private readonly TemplateSettings _prompt = TemplateOf("");
+    private readonly TemplateSettings _slow = ParseTemplate("wait = \"2s:5s\"");
+    private readonly TemplateSettings _prompt = ParseTemplate("");
     private readonly WriteSchedule _schedule;
 
     public WriteScheduleTests() => _schedule = new WriteSchedule([_slow, _prompt]);
@@ -68,7 +68,7 @@ public sealed class WriteScheduleTests
 
     private static TimeSpan At(int seconds) => TimeSpan.FromSeconds(seconds);
 
-    private static TemplateSettings TemplateOf(string setting)
+    private static TemplateSettings ParseTemplate(string setting)
     {
         var values = SettingFile.Read($"template {{ contents = \"x\" {setting} }}");
         return new TemplateSettings(values.Templates[0], values);

@@ -43,8 +43,8 @@ internal sealed class GivenNodes(ConfigEntry[] entries)
             )
         );
 
-    public NodeState StateOf(NodeKey key) =>
-        key is IDerived ? RenderContext.Render(key, AgentSettings, StateOf, new())
+    public NodeState ResolveState(NodeKey key) =>
+        key is IDerived ? RenderContext.Render(key, AgentSettings, ResolveState, new())
         : !Denies(key) && ReplyTo(key) is { } value ? new NodeState { Value = value }
         : new NodeState().Failed(key, "refused");
 
@@ -76,11 +76,11 @@ internal sealed class GivenNodes(ConfigEntry[] entries)
             ),
             GatewayLinksQuery => Links,
             InstancesQuery => new Instances("a", "dc1", [.. Hosts.Select(it => new Instance { Host = it, Port = 80 })]),
-            ChainQuery chain => ChainOf(chain),
+            ChainQuery chain => CompileChain(chain),
             _ => throw new NotSupportedException(query.Subject),
         };
 
-    private DiscoveryChain? ChainOf(ChainQuery query)
+    private DiscoveryChain? CompileChain(ChainQuery query)
     {
         var set = new EntrySet(
             (kind, name) => Array.Find(entries, it => it.Kind == kind && it.Name == name),

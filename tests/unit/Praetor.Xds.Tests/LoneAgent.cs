@@ -26,7 +26,7 @@ internal sealed class LoneAgent : IAsyncDisposable
     public LoneAgent(TimeProvider clock, IServerLink? servers, bool hasAcls, params string[] flags)
     {
         var config = new ScriptedMachine().Load(["-dev", .. flags]).Config!;
-        _pools = new AgentPools(LonePool.Of("alpha", MemberTags.InDatacenter(config, NodeId), clock), Wan: null);
+        _pools = new AgentPools(LonePool.Create("alpha", MemberTags.InDatacenter(config, NodeId), clock), Wan: null);
         var tokens = new TokenSeams
         {
             NodeName = "alpha",

@@ -29,12 +29,12 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
 
     public Locality? Locality { get; init; }
 
-    public Func<InstancesQuery, Instance[]> InstancesOf { get; init; } = _ => [new() { Host = "10.0.0.1", Port = 80 }];
+    public Func<InstancesQuery, Instance[]> ListInstances { get; init; } = _ => [new() { Host = "10.0.0.1", Port = 80 }];
 
     /// <summary>See <see cref="GivenNodes.Peers"/>.</summary>
     public Func<NodeKey, object?> Peers { get; init; } = _ => null;
 
-    public NodeState State => field ??= StateOf(new ProxyResources(Registration()) { EnvoyVersion = EnvoyVersion });
+    public NodeState State => field ??= ResolveState(new ProxyResources(Registration()) { EnvoyVersion = EnvoyVersion });
 
     public ResourceSet Resources => Assert.IsType<ResourceSet>(State.Value);
 
@@ -42,23 +42,23 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
     public static T Json<T>(string text)
         where T : IJsonRecord<T> => GoJson.Decode<T>(Encoding.UTF8.GetBytes(text.Replace('\'', '"')));
 
-    public Listener ListenerOf(string prefix) => Listener.Parser.ParseFrom(Find(ResourceType.Listener, prefix));
+    public Listener ParseListener(string prefix) => Listener.Parser.ParseFrom(Find(ResourceType.Listener, prefix));
 
-    public Cluster ClusterOf(string prefix) => Cluster.Parser.ParseFrom(Find(ResourceType.Cluster, prefix));
+    public Cluster ParseCluster(string prefix) => Cluster.Parser.ParseFrom(Find(ResourceType.Cluster, prefix));
 
-    public ClusterLoadAssignment AssignmentOf(string prefix) =>
+    public ClusterLoadAssignment ParseAssignment(string prefix) =>
         ClusterLoadAssignment.Parser.ParseFrom(Find(ResourceType.Assignment, prefix));
 
-    public HttpConnectionManager ManagerOf(string prefix) =>
-        ListenerOf(prefix).FilterChains[0].Filters[^1].TypedConfig.Unpack<HttpConnectionManager>();
+    public HttpConnectionManager UnpackManager(string prefix) =>
+        ParseListener(prefix).FilterChains[0].Filters[^1].TypedConfig.Unpack<HttpConnectionManager>();
 
     /// <summary>The last words of the names of a listener's filters; of the HTTP filters if it has any.</summary>
-    public string FiltersOf(string prefix)
+    public string FormatFilters(string prefix)
     {
-        var chain = ListenerOf(prefix).FilterChains[0];
+        var chain = ParseListener(prefix).FilterChains[0];
         var names = ListenerStyle.ManagerIn(chain) is null
             ? chain.Filters.Select(it => it.Name)
-            : ManagerOf(prefix).HttpFilters.Select(it => it.Name);
+            : UnpackManager(prefix).HttpFilters.Select(it => it.Name);
         return string.Join(' ', names.Select(it => it.Split('.')[^1]));
     }
 
@@ -81,12 +81,12 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
             }
         );
 
-    private NodeState StateOf(NodeKey key) =>
+    private NodeState ResolveState(NodeKey key) =>
         key switch
         {
-            IDerived => RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), StateOf, new()),
+            IDerived => RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), ResolveState, new()),
             _ when Peers(key) is { } value => new NodeState { Value = value },
-            InstancesQuery query => new NodeState { Value = new Instances("a", "dc1", InstancesOf(query)) },
-            _ => new GivenNodes(entries).StateOf(key),
+            InstancesQuery query => new NodeState { Value = new Instances("a", "dc1", ListInstances(query)) },
+            _ => new GivenNodes(entries).ResolveState(key),
         };
 }

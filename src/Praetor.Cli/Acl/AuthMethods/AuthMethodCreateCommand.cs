@@ -37,6 +37,6 @@ internal sealed class AuthMethodCreateCommand : AclCommand
         var created = await call
             .Api.AuthMethods.CreateAsync(method, cancellationToken)
             .OrFailAsync("Failed to create new auth method");
-        return _format.Show(created, AuthMethodText.Of);
+        return _format.Show(created, AuthMethodText.Format);
     }
 }

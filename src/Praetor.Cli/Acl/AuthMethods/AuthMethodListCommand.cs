@@ -23,6 +23,6 @@ internal sealed class AuthMethodListCommand : AclCommand
         var methods = await call
             .Api.AuthMethods.ListAsync(Reading, cancellationToken)
             .OrFailAsync("Failed to retrieve the auth method list");
-        return _format.ShowAll(methods, AuthMethodText.OfListed);
+        return _format.ShowAll(methods, AuthMethodText.FormatListItem);
     }
 }

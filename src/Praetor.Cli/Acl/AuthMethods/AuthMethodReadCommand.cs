@@ -33,6 +33,6 @@ internal sealed class AuthMethodReadCommand : AclCommand
                 .Api.AuthMethods.FindAsync(name, Reading, cancellationToken)
                 .OrFailAsync($"Error reading auth method {GoQuote.Quote(name)}")
             ?? throw new CommandException($"Auth method not found with name {GoQuote.Quote(name)}");
-        return _format.Show(method, AuthMethodText.Of);
+        return _format.Show(method, AuthMethodText.Format);
     }
 }

@@ -6,7 +6,7 @@ namespace Praetor.Cli.Acl.AuthMethods;
 /// <summary>An auth method in the format <c>pretty</c>.</summary>
 internal static class AuthMethodText
 {
-    public static string Of(AclAuthMethod method, bool showsMeta) =>
+    public static string Format(AclAuthMethod method, bool showsMeta) =>
         new TextBlock(column: 15)
             .Add("Name", method.Name)
             .Add("Type", method.Type)
@@ -17,7 +17,7 @@ internal static class AuthMethodText
             .AddMeta(showsMeta, method)
             .Line("Config:") + AclJson.Text(AclJson.From(method)["Config"], indent: 2);
 
-    public static string OfListed(AclAuthMethod method, bool showsMeta) =>
+    public static string FormatListItem(AclAuthMethod method, bool showsMeta) =>
         TextBlock
             .Below(method.Name)
             .Add("Type", method.Type)

@@ -44,6 +44,6 @@ internal sealed class AuthMethodUpdateCommand : AclCommand
         var updated = await call
             .Api.AuthMethods.UpdateAsync(name, method, cancellationToken)
             .OrFailAsync($"Error updating auth method {GoQuote.Quote(name)}");
-        return _format.Show(updated, AuthMethodText.Of);
+        return _format.Show(updated, AuthMethodText.Format);
     }
 }

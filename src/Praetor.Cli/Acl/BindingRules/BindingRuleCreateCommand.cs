@@ -40,6 +40,6 @@ internal sealed class BindingRuleCreateCommand : AclCommand
         var created = await call
             .Api.BindingRules.CreateAsync(rule, cancellationToken)
             .OrFailAsync("Failed to create new binding rule");
-        return _format.Show(created, BindingRuleText.Of);
+        return _format.Show(created, BindingRuleText.Format);
     }
 }

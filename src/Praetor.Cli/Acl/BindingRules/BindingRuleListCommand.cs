@@ -29,6 +29,6 @@ internal sealed class BindingRuleListCommand : AclCommand
         var rules = await call
             .Api.BindingRules.ListAsync(_method.Value, Reading, cancellationToken)
             .OrFailAsync("Failed to retrieve the binding rule list");
-        return _format.ShowAll(rules, BindingRuleText.OfListed);
+        return _format.ShowAll(rules, BindingRuleText.FormatListItem);
     }
 }

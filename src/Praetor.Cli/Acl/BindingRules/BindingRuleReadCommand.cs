@@ -35,6 +35,6 @@ internal sealed class BindingRuleReadCommand : AclCommand
                 .Api.BindingRules.FindAsync(id, Reading, cancellationToken)
                 .OrFailAsync($"Error reading binding rule {GoQuote.Quote(id)}")
             ?? throw new CommandException($"Binding rule not found with ID {GoQuote.Quote(id)}");
-        return _format.Show(rule, BindingRuleText.Of);
+        return _format.Show(rule, BindingRuleText.Format);
     }
 }

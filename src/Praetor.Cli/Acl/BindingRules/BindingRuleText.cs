@@ -5,10 +5,10 @@ namespace Praetor.Cli.Acl.BindingRules;
 /// <summary>A binding rule in the format <c>pretty</c>.</summary>
 internal static class BindingRuleText
 {
-    public static string Of(AclBindingRule rule, bool showsMeta) =>
+    public static string Format(AclBindingRule rule, bool showsMeta) =>
         WithDetails(new TextBlock().Add("ID", rule.ID), rule, showsMeta);
 
-    public static string OfListed(AclBindingRule rule, bool showsMeta) =>
+    public static string FormatListItem(AclBindingRule rule, bool showsMeta) =>
         WithDetails(TextBlock.Below(rule.ID), rule, showsMeta);
 
     private static string WithDetails(TextBlock head, AclBindingRule rule, bool showsMeta) =>

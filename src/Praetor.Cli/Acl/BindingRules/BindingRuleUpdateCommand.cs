@@ -52,6 +52,6 @@ internal sealed class BindingRuleUpdateCommand : AclCommand
         var updated = await call
             .Api.BindingRules.UpdateAsync(id, _members.Apply(kept), cancellationToken)
             .OrFailAsync($"Error updating binding rule {GoQuote.Quote(id)}");
-        return _format.Show(updated, BindingRuleText.Of);
+        return _format.Show(updated, BindingRuleText.Format);
     }
 }

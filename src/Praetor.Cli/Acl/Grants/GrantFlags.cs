@@ -38,8 +38,8 @@ internal sealed class GrantFlags(GoFlagSet flags, bool hasRoles, string prefix =
     public async Task<GrantSet> ReadAsync(AclCall call, CancellationToken cancellationToken) =>
         new()
         {
-            Services = [.. _services.Value.Select(text => ServiceOf(text, call))],
-            Nodes = [.. _nodes.Value.Select(NodeOf)],
+            Services = [.. _services.Value.Select(text => ParseServiceIdentity(text, call))],
+            Nodes = [.. _nodes.Value.Select(ParseNodeIdentity)],
             Policies = await LinksAsync(
                 _policyNames.Value,
                 id => call.PolicyIdAsync(id, cancellationToken).OrFailAsync($"Error resolving policy ID {id}"),
@@ -52,7 +52,7 @@ internal sealed class GrantFlags(GoFlagSet flags, bool hasRoles, string prefix =
             ),
         };
 
-    private static AclServiceIdentity ServiceOf(string text, AclCall call)
+    private static AclServiceIdentity ParseServiceIdentity(string text, AclCall call)
     {
         var parts = text.Split(':');
         if (parts is [_, ""])
@@ -70,7 +70,7 @@ internal sealed class GrantFlags(GoFlagSet flags, bool hasRoles, string prefix =
         };
     }
 
-    private static AclNodeIdentity NodeOf(string text) =>
+    private static AclNodeIdentity ParseNodeIdentity(string text) =>
         text.Split(':') is [var name, var datacenter]
             ? new() { NodeName = name, Datacenter = datacenter }
             : throw new CommandException($"Malformed -node-identity argument: {GoQuote.Quote(text)}");

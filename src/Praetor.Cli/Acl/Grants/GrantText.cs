@@ -11,7 +11,7 @@ internal static class GrantText
             .AddSection("Roles", grants.Roles.Select(Format))
             .AddSection("Service Identities", grants.Services.Select(Format))
             .AddSection("Node Identities", grants.Nodes.Select(Format))
-            .AddSection("Templated Policies", grants.Templated.SelectMany(LinesOf));
+            .AddSection("Templated Policies", grants.Templated.SelectMany(FormatLines));
 
     public static string Format(AclServiceIdentity service) =>
         $"{service.ServiceName} (Datacenters: {AllOr(service.Datacenters)})";
@@ -20,7 +20,7 @@ internal static class GrantText
 
     private static string Format(AclLink link) => $"{link.ID} - {link.Name}";
 
-    public static IEnumerable<string> LinesOf(AclTemplatedPolicy policy)
+    public static IEnumerable<string> FormatLines(AclTemplatedPolicy policy)
     {
         yield return policy.TemplateName;
         if (policy.TemplateVariables is { Name: not "" } variables)

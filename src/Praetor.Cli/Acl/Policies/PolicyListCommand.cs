@@ -23,6 +23,6 @@ internal sealed class PolicyListCommand : AclCommand
         var policies = await call
             .Api.Policies.ListAsync(Reading, cancellationToken)
             .OrFailAsync("Failed to retrieve the policy list");
-        return _format.ShowAll(policies, PolicyText.OfListed);
+        return _format.ShowAll(policies, PolicyText.FormatListItem);
     }
 }

@@ -10,7 +10,7 @@ internal static class PolicyText
         + "Rules:\n"
         + policy.Rules;
 
-    public static string OfListed(AclPolicy policy, bool showsMeta) =>
+    public static string FormatListItem(AclPolicy policy, bool showsMeta) =>
         WithDetails(TextBlock.Below(policy.Name).Add("ID", policy.ID), policy, showsMeta);
 
     private static string WithDetails(TextBlock head, AclPolicy policy, bool showsMeta) =>

@@ -23,6 +23,6 @@ internal sealed class RoleListCommand : AclCommand
         var roles = await call
             .Api.Roles.ListAsync(Reading, cancellationToken)
             .OrFailAsync("Failed to retrieve the role list");
-        return _format.ShowAll(roles, RoleText.OfListed);
+        return _format.ShowAll(roles, RoleText.FormatListItem);
     }
 }

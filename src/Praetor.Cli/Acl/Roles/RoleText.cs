@@ -9,7 +9,7 @@ internal static class RoleText
     public static string Format(AclRole role, bool showsMeta) =>
         WithDetails(new TextBlock().Add("ID", role.ID).Add("Name", role.Name), role, showsMeta);
 
-    public static string OfListed(AclRole role, bool showsMeta) =>
+    public static string FormatListItem(AclRole role, bool showsMeta) =>
         WithDetails(TextBlock.Below(role.Name).Add("ID", role.ID), role, showsMeta);
 
     private static string WithDetails(TextBlock head, AclRole role, bool showsMeta) =>

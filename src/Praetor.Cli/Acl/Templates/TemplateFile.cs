@@ -13,11 +13,11 @@ internal static class TemplateFile
 {
     public static IReadOnlyList<AclTemplatedPolicy> Parse(string text) =>
         HclTree.TryRead(text, out var document, out var error)
-            ? [.. document.Entries.SelectMany(PoliciesOf)]
+            ? [.. document.Entries.SelectMany(ReadPolicies)]
             : throw Invalid(error);
 
-    private static IEnumerable<AclTemplatedPolicy> PoliciesOf(ObjectEntry entry) =>
-        KeyOf(entry) switch
+    private static IEnumerable<AclTemplatedPolicy> ReadPolicies(ObjectEntry entry) =>
+        NormalizeKey(entry) switch
         {
             "TEMPLATEDPOLICY" => from labels in All<ObjectNode>(entry.Value)
             from label in labels.Entries
@@ -31,7 +31,7 @@ internal static class TemplateFile
         body.Entries.Aggregate(policy, WithMember);
 
     private static AclTemplatedPolicy WithMember(AclTemplatedPolicy policy, ObjectEntry entry) =>
-        (KeyOf(entry), entry.Value) switch
+        (NormalizeKey(entry), entry.Value) switch
         {
             ("TEMPLATENAME", TextNode name) => policy with { TemplateName = name.Text },
             ("TEMPLATEVARIABLES", var variables) => All<ObjectNode>(variables).Aggregate(policy, Read),
@@ -52,7 +52,7 @@ internal static class TemplateFile
             _ => throw Invalid($"At {value.Position}: unexpected {value.GoKind}"),
         };
 
-    private static string KeyOf(ObjectEntry entry) =>
+    private static string NormalizeKey(ObjectEntry entry) =>
         entry.Key.Replace("_", "", StringComparison.Ordinal).ToUpperInvariant();
 
     private static CommandException Unexpected(ObjectEntry entry) =>

@@ -30,7 +30,7 @@ internal sealed class TemplateFlags(
         flags.AddList("var", "A variable of the template, such as name:web.");
 
     public async Task<IReadOnlyList<AclTemplatedPolicy>> ReadAsync(AclCall call, CancellationToken cancellationToken) =>
-        (LastValueOf(_template, call) ?? "", LastValueOf(_file, call) ?? "") switch
+        (TakeLastValue(_template, call) ?? "", TakeLastValue(_file, call) ?? "") switch
         {
             ("", "") => [],
             (var name, "") =>
@@ -38,7 +38,7 @@ internal sealed class TemplateFlags(
                 new()
                 {
                     TemplateName = name,
-                    TemplateVariables = LastValueOf(variables, call) is { } text ? VariableOf(text) : null,
+                    TemplateVariables = TakeLastValue(variables, call) is { } text ? ParseVariable(text) : null,
                 },
             ],
             ("", var file) => TemplateFile.Parse(
@@ -51,7 +51,7 @@ internal sealed class TemplateFlags(
     /// As in Consul, the last value counts. The flags are lists only so that an earlier, different value causes a
     /// warning.
     /// </summary>
-    private string? LastValueOf(GoFlag<IReadOnlyList<string>> flag, AclCall call)
+    private string? TakeLastValue(GoFlag<IReadOnlyList<string>> flag, AclCall call)
     {
         if (flag.Value.Distinct(StringComparer.Ordinal).Count() > 1)
         {
@@ -63,7 +63,7 @@ internal sealed class TemplateFlags(
         return flag.Value is [.., var last] ? last : null;
     }
 
-    private static AclTemplateVariables VariableOf(string text) =>
+    private static AclTemplateVariables ParseVariable(string text) =>
         text.Split(':') is ["name" or "Name", var name]
             ? new() { Name = name }
             : throw new CommandException($"Malformed -var argument: {GoQuote.Quote(text)}, expected name:VALUE");

@@ -32,10 +32,10 @@ internal sealed class TemplatedPolicyReadCommand : AclCommand
         var template = await call
             .Api.ReadTemplateAsync(name, cancellationToken)
             .OrFailAsync($"Error reading templated policy {GoQuote.Quote(name)}");
-        return _format.Show(template, TextOf);
+        return _format.Show(template, FormatTemplate);
     }
 
-    private static string TextOf(AclTemplateDescription template, bool showsMeta)
+    private static string FormatTemplate(AclTemplateDescription template, bool showsMeta)
     {
         var hasName = template.Schema.Length > 0;
         var block = new TextBlock(column: 17)

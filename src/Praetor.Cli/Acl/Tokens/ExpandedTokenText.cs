@@ -12,8 +12,8 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
 {
     public async Task<string> ReadAsync(bool showsMeta, CancellationToken cancellationToken)
     {
-        var lines = await LinesOfAsync(GrantSet.From(expanded.Token), cancellationToken);
-        return TokenText.HeadOf(expanded.Token, showsMeta)
+        var lines = await FormatLinesAsync(GrantSet.From(expanded.Token), cancellationToken);
+        return TokenText.FormatHead(expanded.Token, showsMeta)
             + string.Concat(lines.Select(static line => line + "\n"))
             + $"""
                 === End of Authorizer Layer 0: Token ===
@@ -30,7 +30,7 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
                 """;
     }
 
-    private async Task<IEnumerable<string>> LinesOfAsync(GrantSet grants, CancellationToken cancellationToken)
+    private async Task<IEnumerable<string>> FormatLinesAsync(GrantSet grants, CancellationToken cancellationToken)
     {
         var policies = grants.Policies.Join(
             expanded.ExpandedPolicies ?? [],
@@ -52,7 +52,7 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
                     .. policies.SelectMany(policy =>
                         Below(
                             $"Policy Name: {policy.Name}",
-                            [$"ID: {policy.ID}", .. DatacentersOf(policy), .. RulesOf(policy)]
+                            [$"ID: {policy.ID}", .. FormatDatacenters(policy), .. FormatRules(policy)]
                         )
                     ),
                 ]
@@ -92,7 +92,7 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
             TemplateName = source.Template,
             TemplateVariables = new() { Name = source.Name },
         };
-        return Below($"Name: {title}", RulesOf(await api.PreviewAsync(policy, cancellationToken)));
+        return Below($"Name: {title}", FormatRules(await api.PreviewAsync(policy, cancellationToken)));
     }
 
     private async Task<IEnumerable<string>> TemplatedAsync(
@@ -100,20 +100,20 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
         CancellationToken cancellationToken
     )
     {
-        var details = GrantText.LinesOf(policy).Skip(1).Select(static line => line.TrimStart());
-        return Below(policy.TemplateName, details.Concat(RulesOf(await api.PreviewAsync(policy, cancellationToken))));
+        var details = GrantText.FormatLines(policy).Skip(1).Select(static line => line.TrimStart());
+        return Below(policy.TemplateName, details.Concat(FormatRules(await api.PreviewAsync(policy, cancellationToken))));
     }
 
     private async Task<IEnumerable<string>> RoleAsync(AclRole role, CancellationToken cancellationToken)
     {
-        var grants = await LinesOfAsync(GrantSet.From(role), cancellationToken);
+        var grants = await FormatLinesAsync(GrantSet.From(role), cancellationToken);
         return Below($"Role Name: {role.Name}", [$"ID: {role.ID}", $"Description: {role.Description}", .. grants]);
     }
 
-    private static IEnumerable<string> DatacentersOf(AclPolicy policy) =>
+    private static IEnumerable<string> FormatDatacenters(AclPolicy policy) =>
         policy.Datacenters is { Count: > 0 } names ? [$"Datacenters: {string.Join(", ", names)}"] : [];
 
-    private static IEnumerable<string> RulesOf(AclPolicy? policy) =>
+    private static IEnumerable<string> FormatRules(AclPolicy? policy) =>
         policy is null
             ? []
             : [$"Description: {policy.Description}", .. Below("Rules:", policy.Rules.Trim('\n').Split('\n')), ""];

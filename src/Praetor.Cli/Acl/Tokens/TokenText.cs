@@ -8,9 +8,9 @@ namespace Praetor.Cli.Acl.Tokens;
 internal static class TokenText
 {
     public static string Format(AclToken token, bool showsMeta) =>
-        HeadOf(token, showsMeta).AddGrants(GrantSet.From(token)).ToString();
+        FormatHead(token, showsMeta).AddGrants(GrantSet.From(token)).ToString();
 
-    public static TextBlock HeadOf(AclToken token, bool showsMeta) =>
+    public static TextBlock FormatHead(AclToken token, bool showsMeta) =>
         new TextBlock(column: 18)
             .Add("AccessorID", token.AccessorID)
             .Add("SecretID", token.SecretID)

@@ -14,7 +14,7 @@ internal static class Bootstrap
 
     /// <summary>Returns the bootstrap as JSON text, which contains the ACL token.</summary>
     /// <exception cref="CommandException">A key of the proxy's configuration is wrong.</exception>
-    public static string TextOf(BootstrapSettings settings, CancellationToken cancellationToken)
+    public static string Render(BootstrapSettings settings, CancellationToken cancellationToken)
     {
         var (resources, sinks) = (new StaticResources(settings), new StatsSinks(settings));
         var parts = new BootstrapParts
@@ -24,23 +24,23 @@ internal static class Bootstrap
             Secrets = resources.Secrets,
             Sinks = sinks.Sinks,
             FlushInterval = sinks.FlushInterval,
-            Stats = StatsTags.ConfigOf(settings),
+            Stats = StatsTags.BuildConfig(settings),
             Tracing = settings.Keys.Object("envoy_tracing_json"),
         };
         return settings.Keys.Text(BootstrapTemplate.Key) is { Length: > 0 } template
             ? EnvoyJson.ToText(BootstrapTemplate.Render(template, settings, parts, cancellationToken))
-            : EnvoyJson.ToText(DocumentOf(settings, parts)) + "\n";
+            : EnvoyJson.ToText(BuildDocument(settings, parts)) + "\n";
     }
 
-    private static JsonObject DocumentOf(BootstrapSettings settings, BootstrapParts parts) =>
+    private static JsonObject BuildDocument(BootstrapSettings settings, BootstrapParts parts) =>
         new JsonObject
         {
-            ["admin"] = AdminOf(settings),
-            ["node"] = NodeOf(settings),
+            ["admin"] = BuildAdmin(settings),
+            ["node"] = BuildNode(settings),
             ["layered_runtime"] = With("layers", ToList(BaseLayer())),
             ["static_resources"] = new JsonObject
             {
-                ["clusters"] = ToList(parts.Clusters.Prepend(AgentClusterOf(settings))),
+                ["clusters"] = ToList(parts.Clusters.Prepend(BuildAgentCluster(settings))),
                 ["listeners"] = ToList(parts.Listeners),
                 ["secrets"] = ToList(parts.Secrets),
             }.WithoutAbsent(),
@@ -48,10 +48,10 @@ internal static class Bootstrap
             ["stats_config"] = parts.Stats,
             ["stats_flush_interval"] = parts.FlushInterval.Length > 0 ? parts.FlushInterval : null,
             ["tracing"] = parts.Tracing,
-            ["dynamic_resources"] = DynamicResourcesOf(settings.Token),
+            ["dynamic_resources"] = BuildDynamicResources(settings.Token),
         }.WithoutAbsent();
 
-    private static JsonObject AdminOf(BootstrapSettings settings)
+    private static JsonObject BuildAdmin(BootstrapSettings settings)
     {
         var admin = settings.AdminLog is { } log
             ? With("access_log", ToList(log))
@@ -60,7 +60,7 @@ internal static class Bootstrap
         return admin;
     }
 
-    private static JsonObject NodeOf(BootstrapSettings settings) =>
+    private static JsonObject BuildNode(BootstrapSettings settings) =>
         new()
         {
             ["cluster"] = settings.Service,
@@ -77,7 +77,7 @@ internal static class Bootstrap
     private static JsonObject BaseLayer() =>
         new() { ["name"] = "base", ["static_layer"] = With("re2.max_program_size.error_level", 1_048_576) };
 
-    private static JsonObject AgentClusterOf(BootstrapSettings settings)
+    private static JsonObject BuildAgentCluster(BootstrapSettings settings)
     {
         var agent = settings.Agent;
         return new JsonObject
@@ -86,11 +86,11 @@ internal static class Bootstrap
             ["ignore_health_on_host_removal"] = false,
             ["connect_timeout"] = "1s",
             ["type"] = "STATIC",
-            ["transport_socket"] = agent.CACertificates is { } pem ? TlsOf(pem) : null,
+            ["transport_socket"] = agent.CACertificates is { } pem ? BuildTls(pem) : null,
             ["http2_protocol_options"] = new JsonObject(),
-            ["loadAssignment"] = AssignmentOf(
+            ["loadAssignment"] = BuildAssignment(
                 AgentCluster,
-                agent.Port is { } port ? CreateAddress(port) : PipeOf(agent.SocketPath)
+                agent.Port is { } port ? CreateAddress(port) : BuildPipe(agent.SocketPath)
             ),
         }.WithoutAbsent();
     }
@@ -98,7 +98,7 @@ internal static class Bootstrap
     /// <summary>
     /// Without a CA certificate there is no validation context, because Envoy exits if <c>trusted_ca</c> is empty.
     /// </summary>
-    private static JsonObject TlsOf(string caCertificates) =>
+    private static JsonObject BuildTls(string caCertificates) =>
         new()
         {
             ["name"] = "tls",
@@ -112,7 +112,7 @@ internal static class Bootstrap
             },
         };
 
-    private static JsonObject DynamicResourcesOf(string token)
+    private static JsonObject BuildDynamicResources(string token)
     {
         // Without a timeout, Envoy is not ready until it has its listeners and clusters.
         static JsonObject Source() =>

@@ -95,7 +95,7 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
     public JsonObject? AdminLog(AccessLogsConfig? configured) =>
         _log.Value.Length > 0
             ? ProxyKeys.ParseJson("-admin-access-log-config", () => UserJson.ParseObject(_log.Value))
-            : ProxyKeys.ParseJson("AccessLogs.JSONFormat", () => AccessLogJson.Of(configured));
+            : ProxyKeys.ParseJson("AccessLogs.JSONFormat", () => AccessLogJson.Build(configured));
 
     /// <summary>Null if the flags ask for no listener.</summary>
     public HostAndPort? Ready() =>

@@ -25,7 +25,7 @@ internal static class BootstrapTemplate
         CancellationToken cancellationToken
     )
     {
-        var fields = FieldsOf(settings, parts).ToList();
+        var fields = ListFields(settings, parts).ToList();
         var grpc = CreateStruct(
             "envoy.GRPC",
             fields.FindAll(static it => it.Name is "AgentAddress" or "AgentPort" or "AgentTLS" or "AgentSocket")
@@ -50,14 +50,14 @@ internal static class BootstrapTemplate
             [.. fields.Select(static it => it.Value)]
         );
 
-    private static IEnumerable<(string Name, GoType Type, object Value)> FieldsOf(
+    private static IEnumerable<(string Name, GoType Type, object Value)> ListFields(
         BootstrapSettings settings,
         BootstrapParts parts
     )
     {
         // Templates put these values in quotes. Escaping prevents a registration from injecting JSON into the
         // operator's template.
-        foreach (var (name, text) in TextsOf(settings).Append(("StatsFlushInterval", parts.FlushInterval)))
+        foreach (var (name, text) in ListTexts(settings).Append(("StatsFlushInterval", parts.FlushInterval)))
         {
             yield return (name, GoType.String, EnvoyJson.ToText(text ?? "")[1..^1]);
         }
@@ -77,7 +77,7 @@ internal static class BootstrapTemplate
         yield return ("AdminAccessLogConfig", GoType.StringList, logs);
     }
 
-    private static (string Name, string? Text)[] TextsOf(BootstrapSettings settings) =>
+    private static (string Name, string? Text)[] ListTexts(BootstrapSettings settings) =>
         [
             ("ProxyCluster", settings.Service),
             ("ProxySourceService", settings.Service),

@@ -74,7 +74,7 @@ internal sealed class EnvoyCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var choice = _proxy.ChoiceOf(context);
+        var choice = _proxy.ChooseProxy(context);
         return RequestAsync(
             context,
             "Error querying the agent",
@@ -89,7 +89,7 @@ internal sealed class EnvoyCommand : ApiCommand
                     );
                 }
 
-                var bootstrap = Bootstrap.TextOf(settings, cancellationToken);
+                var bootstrap = Bootstrap.Render(settings, cancellationToken);
                 if (!_prints.Value)
                 {
                     return await _envoy.RunAsync(context, bootstrap, arguments, cancellationToken);
@@ -142,9 +142,9 @@ internal sealed class EnvoyCommand : ApiCommand
         return new BootstrapSettings
         {
             ProxyId = id,
-            Service = ServiceNameOf(service, choice),
+            Service = ChooseServiceName(service, choice),
             Node = choice.Node,
-            Datacenter = await DatacenterOfAsync(service, client, cancellationToken),
+            Datacenter = await ResolveDatacenterAsync(service, client, cancellationToken),
             Token = client.Transport.Secret,
             Agent = agent,
             Admin = admin,
@@ -166,7 +166,7 @@ internal sealed class EnvoyCommand : ApiCommand
     /// The name of Envoy's cluster and of the service in its metrics. As in Consul, a gateway that is chosen by
     /// <c>-gateway</c> and <c>-proxy-id</c> alone has the name of its kind, so that existing dashboards keep working.
     /// </summary>
-    private static string ServiceNameOf(AgentService service, ProxyChoice choice)
+    private static string ChooseServiceName(AgentService service, ProxyChoice choice)
     {
         if (service.Proxy is { DestinationServiceName: { Length: > 0 } destination })
         {
@@ -191,7 +191,7 @@ internal sealed class EnvoyCommand : ApiCommand
     }
 
     // A node that was registered through the catalog API may have no datacenter.
-    private static async Task<string> DatacenterOfAsync(
+    private static async Task<string> ResolveDatacenterAsync(
         AgentService service,
         ApiClient client,
         CancellationToken cancellationToken

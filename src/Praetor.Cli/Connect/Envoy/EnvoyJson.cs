@@ -33,10 +33,10 @@ internal static class EnvoyJson
     public static JsonObject CreateAddress(HostAndPort address) =>
         With("socket_address", new JsonObject { ["address"] = address.Host, ["port_value"] = address.Port });
 
-    public static JsonObject PipeOf(string path) => With("pipe", With("path", path));
+    public static JsonObject BuildPipe(string path) => With("pipe", With("path", path));
 
     /// <summary>The <c>loadAssignment</c> of a cluster with one endpoint.</summary>
-    public static JsonObject AssignmentOf(string cluster, JsonObject address) =>
+    public static JsonObject BuildAssignment(string cluster, JsonObject address) =>
         new()
         {
             ["clusterName"] = cluster,

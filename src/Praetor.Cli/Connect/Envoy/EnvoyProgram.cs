@@ -72,7 +72,7 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
 
     private async Task RejectOldAsync(CommandContext context, CancellationToken cancellationToken)
     {
-        var run = await ProgramRun.OfAsync(context, [Path, "--version"], "", cancellationToken);
+        var run = await ProgramRun.RunAsync(context, [Path, "--version"], "", cancellationToken);
         if (run.Fault is { } fault)
         {
             throw new CommandException($"Couldn't run envoy binary: {fault}");

@@ -32,12 +32,12 @@ internal sealed class StaticResources
 
         if (keys.Address(ProxyKeys.StatsAddress) is { } stats)
         {
-            AddListener("envoy_metrics", stats, RouteOf(With("prefix", "/stats"), AdminCluster, admin, "/stats"), null);
+            AddListener("envoy_metrics", stats, BuildRoute(With("prefix", "/stats"), AdminCluster, admin, "/stats"), null);
         }
 
         if ((keys.Address("envoy_ready_bind_addr") ?? settings.Ready) is { } ready)
         {
-            AddListener("envoy_ready", ready, RouteOf(With("path", "/ready"), AdminCluster, admin, "/ready"), null);
+            AddListener("envoy_ready", ready, BuildRoute(With("path", "/ready"), AdminCluster, admin, "/ready"), null);
         }
     }
 
@@ -52,7 +52,7 @@ internal sealed class StaticResources
         var (cluster, backend) = settings.BackendPort is { } port
             ? ("prometheus_backend", new HostAndPort(HostAndPort.Loopback, port))
             : (AdminCluster, admin);
-        var route = RouteOf(With("path", settings.ScrapePath), cluster, backend, "/stats/prometheus");
+        var route = BuildRoute(With("path", settings.ScrapePath), cluster, backend, "/stats/prometheus");
         AddListener(
             "envoy_prometheus_metrics",
             address,
@@ -93,7 +93,7 @@ internal sealed class StaticResources
     /// <summary>
     /// Builds a route, and adds its cluster if that is missing. Envoy rejects duplicate cluster names.
     /// </summary>
-    private JsonObject RouteOf(JsonObject match, string cluster, HostAndPort backend, string rewrite)
+    private JsonObject BuildRoute(JsonObject match, string cluster, HostAndPort backend, string rewrite)
     {
         if (!Clusters.Exists(it => it["name"]?.ToString() == cluster))
         {
@@ -105,7 +105,7 @@ internal sealed class StaticResources
                     ["connect_timeout"] = "5s",
                     ["type"] = "STATIC",
                     ["http_protocol_options"] = new JsonObject(),
-                    ["loadAssignment"] = AssignmentOf(cluster, CreateAddress(backend)),
+                    ["loadAssignment"] = BuildAssignment(cluster, CreateAddress(backend)),
                 }
             );
         }
@@ -119,7 +119,7 @@ internal sealed class StaticResources
 
     private void AddListener(string name, HostAndPort address, JsonObject route, JsonObject? tls)
     {
-        var chain = new JsonObject { ["filters"] = ToList(HttpFilterOf(name, route)), ["transportSocket"] = tls };
+        var chain = new JsonObject { ["filters"] = ToList(BuildHttpFilter(name, route)), ["transportSocket"] = tls };
         Listeners.Add(
             new JsonObject
             {
@@ -130,7 +130,7 @@ internal sealed class StaticResources
         );
     }
 
-    private static JsonObject HttpFilterOf(string name, JsonObject route)
+    private static JsonObject BuildHttpFilter(string name, JsonObject route)
     {
         var notFound = new JsonObject { ["match"] = With("prefix", "/"), ["direct_response"] = With("status", 404) };
         var host = new JsonObject

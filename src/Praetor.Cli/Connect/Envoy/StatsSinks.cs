@@ -24,7 +24,7 @@ internal sealed class StatsSinks
         {
             // The interval applies to all sinks, so the collector's default must not slow down the other sinks.
             FlushInterval = FlushInterval.Length == 0 && Sinks.Count == 0 ? "60s" : FlushInterval;
-            AddCollector(TelemetrySocket.PathOf(directory, settings.ProxyId));
+            AddCollector(TelemetrySocket.BuildPath(directory, settings.ProxyId));
         }
     }
 
@@ -50,7 +50,7 @@ internal sealed class StatsSinks
             ["udp", var rest]
                 when HostAndPort.Parse(rest.Split('/')[0]) is { Host.Length: > 0 } port
                     && !rest.Contains('$', StringComparison.Ordinal) => CreateAddress(port),
-            ["unix", { Length: > 0 } path] => PipeOf(path),
+            ["unix", { Length: > 0 } path] => BuildPipe(path),
             _ => throw new CommandException(
                 $"Invalid {key} {GoQuote.Quote(written)}: expected udp://ip:port or unix://path, with no other variable than HOST_IP"
             ),
@@ -99,7 +99,7 @@ internal sealed class StatsSinks
                 ["name"] = CollectorCluster,
                 ["type"] = "STATIC",
                 ["http2_protocol_options"] = new JsonObject(),
-                ["loadAssignment"] = AssignmentOf(CollectorCluster, PipeOf(socket)),
+                ["loadAssignment"] = BuildAssignment(CollectorCluster, BuildPipe(socket)),
             }
         );
     }

@@ -56,7 +56,7 @@ internal static class StatsTags
     /// Builds <c>stats_config</c>. A user's tag replaces the built-in tag of the same name, because Envoy rejects
     /// duplicates.
     /// </summary>
-    public static JsonObject ConfigOf(BootstrapSettings settings)
+    public static JsonObject BuildConfig(BootstrapSettings settings)
     {
         if (settings.Keys.Object("envoy_stats_config_json") is { } own)
         {

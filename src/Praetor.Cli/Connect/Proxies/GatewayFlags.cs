@@ -59,7 +59,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
     /// <summary>Where the gateway listens; the host is empty for the agent's address.</summary>
     /// <exception cref="CommandException">The flag is not a valid address.</exception>
     public HostAndPort LanAddress(CommandContext context) =>
-        _lan.Value.Length > 0 ? AddressOf(context, _lan.Value, "-address") : new("", DefaultPort);
+        _lan.Value.Length > 0 ? ParseAddress(context, _lan.Value, "-address") : new("", DefaultPort);
 
     /// <summary>Registers the gateway if the flags ask for that, and returns its ID; otherwise null.</summary>
     /// <exception cref="CommandException">
@@ -84,7 +84,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
 
         var name = choice.GatewayName.Length > 0 ? choice.GatewayName : choice.GatewayKind;
         var id = choice.Id.Length > 0 ? choice.Id : name;
-        var definition = DefinitionOf(context, choice.GatewayKind);
+        var definition = BuildDefinition(context, choice.GatewayKind);
         (definition["ID"], definition["Name"]) = (id, name);
         await client
             .Agent.RegisterServiceAsync(Encoding.UTF8.GetBytes(definition.ToJsonString()), cancellationToken)
@@ -112,19 +112,19 @@ public sealed class GatewayFlags(GoFlagSet flags)
         return null;
     }
 
-    private JsonObject DefinitionOf(CommandContext context, string kind)
+    private JsonObject BuildDefinition(CommandContext context, string kind)
     {
         var lan = LanAddress(context);
-        var wan = _wan.Value.Length > 0 ? AddressOf(context, _wan.Value, "-wan-address") : null;
+        var wan = _wan.Value.Length > 0 ? ParseAddress(context, _wan.Value, "-wan-address") : null;
         (string Tag, HostAndPort? Address)[] tagged = [("lan", lan), ("wan", wan)];
         return new JsonObject
         {
             ["Kind"] = kind,
             ["Address"] = lan.Host,
             ["Port"] = lan.Port,
-            ["TaggedAddresses"] = MapOf(tagged.Where(static it => it.Address is { Host.Length: > 0 })),
+            ["TaggedAddresses"] = BuildAddressMap(tagged.Where(static it => it.Address is { Host.Length: > 0 })),
             ["Meta"] = _exposesServers.Value ? new JsonObject { ["consul-wan-federation"] = "1" } : null,
-            ["Proxy"] = new JsonObject { ["Config"] = BindingOf(context, lan, wan) },
+            ["Proxy"] = new JsonObject { ["Config"] = BuildBinding(context, lan, wan) },
             // An API gateway listens only on the ports in its config entry.
             ["Check"] =
                 kind == ServiceKinds.ApiGateway
@@ -140,15 +140,15 @@ public sealed class GatewayFlags(GoFlagSet flags)
     }
 
     /// <summary>The keys that make the gateway listen elsewhere than on its LAN address; null for none.</summary>
-    private JsonObject? BindingOf(CommandContext context, HostAndPort lan, HostAndPort? wan)
+    private JsonObject? BuildBinding(CommandContext context, HostAndPort lan, HostAndPort? wan)
     {
         const string NoDefault = "envoy_gateway_no_default_bind";
         if (_binds.Value.Count > 0)
         {
             var binds = _binds.Value.Select(it =>
-                (it.Key, (HostAndPort?)AddressOf(context, it.Value, "-bind-address"))
+                (it.Key, (HostAndPort?)ParseAddress(context, it.Value, "-bind-address"))
             );
-            return new JsonObject { [NoDefault] = true, ["envoy_gateway_bind_addresses"] = MapOf(binds) };
+            return new JsonObject { [NoDefault] = true, ["envoy_gateway_bind_addresses"] = BuildAddressMap(binds) };
         }
 
         if (lan.Host.Length > 0 && !CanBind(lan))
@@ -182,7 +182,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
         }
     }
 
-    private static HostAndPort AddressOf(CommandContext context, string text, string flag)
+    private static HostAndPort ParseAddress(CommandContext context, string text, string flag)
     {
         try
         {
@@ -194,7 +194,7 @@ public sealed class GatewayFlags(GoFlagSet flags)
         }
     }
 
-    private static JsonObject MapOf(IEnumerable<(string Name, HostAndPort? Address)> addresses) =>
+    private static JsonObject BuildAddressMap(IEnumerable<(string Name, HostAndPort? Address)> addresses) =>
         new(
             addresses.Select(static it =>
                 KeyValuePair.Create<string, JsonNode?>(

@@ -52,9 +52,9 @@ public sealed class ProxyFlags(GoFlagSet flags)
         Read(context) is { Id: "", SidecarFor: "", GatewayKind: "" } ? _service.Value : "";
 
     /// <summary>One choice for each <c>-sidecar-for</c>, for a process that can run several proxies.</summary>
-    /// <inheritdoc cref="ChoiceOf"/>
-    public IReadOnlyList<ProxyChoice> ChoicesOf(CommandContext context) =>
-        (ChoiceOf(context), _sidecarFor.Value.Count) switch
+    /// <inheritdoc cref="ChooseProxy"/>
+    public IReadOnlyList<ProxyChoice> ChooseProxies(CommandContext context) =>
+        (ChooseProxy(context), _sidecarFor.Value.Count) switch
         {
             (var only, <= 1) => [only],
             ({ Id: "", GatewayKind: "" } first, _) =>
@@ -66,7 +66,7 @@ public sealed class ProxyFlags(GoFlagSet flags)
 
     /// <summary>Returns the selected proxy. If <c>-sidecar-for</c> is repeated, the last value is used.</summary>
     /// <exception cref="CommandException">The flags select no proxy, or contradict each other.</exception>
-    public ProxyChoice ChoiceOf(CommandContext context)
+    public ProxyChoice ChooseProxy(CommandContext context)
     {
         var choice = Read(context);
         return choice switch

@@ -18,15 +18,15 @@ internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
     public const string StatsAddress = "envoy_stats_bind_addr";
 
     /// <summary>Reads a string or a number as text; empty if the key is not set.</summary>
-    public string Text(string key) => TextOf(key, ProxySettings.Find(config, key));
+    public string Text(string key) => ConvertToText(key, ProxySettings.Find(config, key));
 
     /// <summary>Reads a list of strings. A single string counts as a list with one item.</summary>
     public IReadOnlyList<string> Texts(string key) =>
         ProxySettings.Find(config, key) switch
         {
             null or "" => [],
-            IReadOnlyList<object?> items => [.. items.Select(item => TextOf(key, item))],
-            var single => [TextOf(key, single)],
+            IReadOnlyList<object?> items => [.. items.Select(item => ConvertToText(key, item))],
+            var single => [ConvertToText(key, single)],
         };
 
     /// <summary>An address to listen on; null if the key is not set.</summary>
@@ -34,7 +34,7 @@ internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
         Text(key) is { Length: > 0 } text ? HostAndPort.Require(text, key).Or("0.0.0.0") : null;
 
     /// <summary>JSON objects with commas between them.</summary>
-    public List<JsonObject> Objects(string key) => ParseJson(key, () => UserJson.ObjectsOf(Text(key)));
+    public List<JsonObject> Objects(string key) => ParseJson(key, () => UserJson.ParseObjects(Text(key)));
 
     /// <summary>One JSON object; null if the key is not set.</summary>
     public JsonObject? Object(string key) =>
@@ -53,7 +53,7 @@ internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
         }
     }
 
-    private static string TextOf(string key, object? value) =>
+    private static string ConvertToText(string key, object? value) =>
         value switch
         {
             null => "",

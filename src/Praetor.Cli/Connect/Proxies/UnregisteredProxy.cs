@@ -35,7 +35,7 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
     );
 
     /// <summary>The lines that Consul prints at the start for such a sidecar; none if no service is named.</summary>
-    public static string BannerOf(string service) =>
+    public static string FormatBanner(string service) =>
         service.Length == 0 ? "" : $"    Configuration mode: Flags\n               Service: {service}\n";
 
     /// <summary>The sidecar of a service; null if none is named.</summary>
@@ -49,13 +49,13 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
             throw new CommandException(fault);
         }
 
-        var listen = _listen.Value.Length > 0 ? AddressOf(_listen.Value, "-listen") : null;
+        var listen = _listen.Value.Length > 0 ? ParseAddress(_listen.Value, "-listen") : null;
         if (listen is { Host.Length: > 0 })
         {
             listen = await listen.ResolveAsync("-listen", cancellationToken);
         }
 
-        var application = listen is null ? null : AddressOf(_application.Value, "-service-addr");
+        var application = listen is null ? null : ParseAddress(_application.Value, "-service-addr");
         return service.Length == 0
             ? null
             : new AgentService
@@ -70,7 +70,7 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
                     DestinationServiceName = service,
                     LocalServiceAddress = application?.Host ?? "",
                     LocalServicePort = application?.Port ?? 0,
-                    Upstreams = [.. _upstreams.Value.Select(UpstreamOf)],
+                    Upstreams = [.. _upstreams.Value.Select(ParseUpstream)],
                 },
             };
     }
@@ -102,12 +102,12 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
         return null;
     }
 
-    private static HostAndPort AddressOf(string text, string flag) =>
+    private static HostAndPort ParseAddress(string text, string flag) =>
         text.Contains(':', StringComparison.Ordinal)
             ? HostAndPort.Require(text, flag)
             : throw new CommandException($"address {text}: missing port in address");
 
-    private static AgentUpstream UpstreamOf(string text)
+    private static AgentUpstream ParseUpstream(string text)
     {
         if (
             text.Split(':', 2) is not [{ Length: > 0 } name, var place]

@@ -39,7 +39,7 @@ public sealed class XdsFlags(GoFlagSet flags)
     public bool PrefersPlainPortWithoutCA { get; init; }
 
     /// <summary>The address that the flag or the variable gives; empty if neither is set.</summary>
-    public string GivenAddress(CommandContext context) => TextOf(_address, "CONSUL_GRPC_ADDR", context);
+    public string GivenAddress(CommandContext context) => ReadFlagOrVariable(_address, "CONSUL_GRPC_ADDR", context);
 
     /// <summary>Finds the address for Envoy. As in Consul, a port that the agent reports is on localhost.</summary>
     /// <exception cref="CommandException">The address or a file cannot be read.</exception>
@@ -50,8 +50,8 @@ public sealed class XdsFlags(GoFlagSet flags)
     )
     {
         // As in Consul, an unreadable -ca-file is an error even if no connection uses TLS.
-        _ = CACertificatesOf(client.Tls.CAFile, directory: "");
-        var prefersPlainPort = PrefersPlainPortWithoutCA && CAPathsOf(context, client) is ("", "", _);
+        _ = ReadCACertificates(client.Tls.CAFile, directory: "");
+        var prefersPlainPort = PrefersPlainPortWithoutCA && ChooseCAPaths(context, client) is ("", "", _);
         var address = GivenAddress(context) is { Length: > 0 } given
             ? given
             : await DiscoverAsync(context, client, prefersPlainPort, cancellationToken);
@@ -73,7 +73,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         var search = new GrpcPortSearch(HostAndPort.Parse(authority)?.Host ?? authority.Trim('[', ']'))
         {
             IsHttps = client.Transport.UsesTls,
-            HasCACertificates = CAPathsOf(context, client) is not ("", "", _),
+            HasCACertificates = ChooseCAPaths(context, client) is not ("", "", _),
             HasClientCertificate = client.Tls.CertificateFile.Length > 0,
         };
         var found = GivenAddress(context) is { Length: > 0 } given
@@ -90,14 +90,14 @@ public sealed class XdsFlags(GoFlagSet flags)
             : (resolved, "");
     }
 
-    private static string TextOf(GoFlag<string> flag, string variable, CommandContext context) =>
+    private static string ReadFlagOrVariable(GoFlag<string> flag, string variable, CommandContext context) =>
         flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
 
     /// <summary>The CA certificates that are given for gRPC, or else those for HTTP.</summary>
-    private (string File, string DirectoryPath, bool AreForGrpc) CAPathsOf(CommandContext context, ApiClient client)
+    private (string File, string DirectoryPath, bool AreForGrpc) ChooseCAPaths(CommandContext context, ApiClient client)
     {
-        var file = TextOf(_caFile, "CONSUL_GRPC_CACERT", context);
-        var directory = TextOf(_caDirectory, "CONSUL_GRPC_CAPATH", context);
+        var file = ReadFlagOrVariable(_caFile, "CONSUL_GRPC_CACERT", context);
+        var directory = ReadFlagOrVariable(_caDirectory, "CONSUL_GRPC_CAPATH", context);
         return file.Length + directory.Length > 0
             ? (file, directory, true)
             : (client.Tls.CAFile, client.Tls.CADirectory, false);
@@ -110,7 +110,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         CancellationToken cancellationToken
     )
     {
-        var (file, directory, hasOwnCACertificates) = CAPathsOf(context, client);
+        var (file, directory, hasOwnCACertificates) = ChooseCAPaths(context, client);
         var (scheme, rest) = address.Split("://", 2) is [var before, var after]
             ? (before.ToLowerInvariant(), after)
             : ("http", address);
@@ -118,7 +118,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         {
             // A socket address cannot specify TLS, so a gRPC CA certificate enables it. Nomad forwards such a socket to
             // the TLS port.
-            return new XdsAddress(null, rest, hasOwnCACertificates ? CACertificatesOf(file, directory) : null);
+            return new XdsAddress(null, rest, hasOwnCACertificates ? ReadCACertificates(file, directory) : null);
         }
 
         var named = HostAndPort.Require(rest, "gRPC address");
@@ -126,7 +126,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         return scheme switch
         {
             "http" => new XdsAddress(port, "", null) { HostName = named.Host },
-            "https" => new XdsAddress(port, "", CACertificatesOf(file, directory)) { HostName = named.Host },
+            "https" => new XdsAddress(port, "", ReadCACertificates(file, directory)) { HostName = named.Host },
             _ => throw new CommandException($"Unknown protocol scheme: {scheme}"),
         };
     }
@@ -164,7 +164,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         return DefaultAddress;
     }
 
-    private static string CACertificatesOf(string file, string directory)
+    private static string ReadCACertificates(string file, string directory)
     {
         var path = file.Length > 0 ? file : directory;
         if (path.Length == 0)

@@ -18,7 +18,7 @@ internal static partial class FirewallScripts
     /// </summary>
     /// <param name="present">The output of <c>nft list tables</c>.</param>
     public static string ForNftables(RedirectionPlan plan, string present) =>
-        LinesOf([
+        JoinLines([
             $"add table {Table}",
             $"delete table {Table}",
             $"add table {Table}",
@@ -32,7 +32,7 @@ internal static partial class FirewallScripts
     /// The output of <c>iptables-save -t nat</c>. Its jumps to our chains, or to Consul's, are removed.
     /// </param>
     public static string ForIptables(RedirectionPlan plan, string present) =>
-        LinesOf([
+        JoinLines([
             "*nat",
             $":{InboundChain} - [0:0]",
             $":{OutboundChain} - [0:0]",
@@ -60,7 +60,7 @@ internal static partial class FirewallScripts
             ]);
         }
 
-        return lines.Count > 0 ? LinesOf(["*filter", $":{InboundChain} - [0:0]", .. lines, "COMMIT"]) : null;
+        return lines.Count > 0 ? JoinLines(["*filter", $":{InboundChain} - [0:0]", .. lines, "COMMIT"]) : null;
     }
 
     /// <summary>Mentions IPv6 only if there is something to add or remove, because a kernel may lack IPv6.</summary>
@@ -90,7 +90,7 @@ internal static partial class FirewallScripts
             .Prepend($"add chain {Table} {hook} {{ type nat hook {hook} priority -100; }}");
 
     private static string NftRule(NatRule rule) =>
-        WordsOf(
+        JoinWords(
             $"meta l4proto {rule.Protocol}",
             rule.User is null ? null : $"meta skuid {NftValue(rule.User)}",
             rule.Network is null ? null : $"ip daddr {NftValue(rule.Network)}",
@@ -104,7 +104,7 @@ internal static partial class FirewallScripts
     private static string NftValue(string value) => char.IsAsciiDigit(value[0]) ? value : $"\"{value}\"";
 
     private static string IptablesRule(string chain, NatRule rule) =>
-        WordsOf(
+        JoinWords(
             $"-A {chain} -p {rule.Protocol}",
             rule.User is null ? null : $"-m owner --uid-owner {rule.User}",
             rule.Network is null ? null : $"-d {rule.Network}",
@@ -114,9 +114,9 @@ internal static partial class FirewallScripts
                 : "-j RETURN"
         );
 
-    private static string WordsOf(params string?[] words) => string.Join(' ', words.OfType<string>());
+    private static string JoinWords(params string?[] words) => string.Join(' ', words.OfType<string>());
 
-    private static string LinesOf(IEnumerable<string> lines) => string.Concat(lines.Select(static line => line + "\n"));
+    private static string JoinLines(IEnumerable<string> lines) => string.Concat(lines.Select(static line => line + "\n"));
 
     [GeneratedRegex(@"^-A ((?:PREROUTING|OUTPUT) (?:.* )?-j CONSUL_(?:PROXY|DNS)_\w+)$", RegexOptions.Multiline)]
     private static partial Regex EarlierJump();

@@ -18,7 +18,7 @@ internal static class IPv6Exposure
 
     /// <param name="listing">The run of a program that prints <see cref="AddressFile"/>.</param>
     /// <returns>Null if the network namespace has no routable IPv6 address.</returns>
-    public static string? WarningOf(ProgramRun listing)
+    public static string? BuildWarning(ProgramRun listing)
     {
         if (listing.Fault is { } fault)
         {

@@ -67,7 +67,7 @@ internal sealed class RedirectTrafficCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var plan = _redirection.PlanOf(hasProxy: _id.Value.Length > 0);
+        var plan = _redirection.BuildPlan(hasProxy: _id.Value.Length > 0);
         if (_firewall.Value is not ("" or Nftables or Iptables))
         {
             return Fail(context, $"-firewall must be {Nftables} or {Iptables}");
@@ -143,7 +143,7 @@ internal sealed class RedirectTrafficCommand : ApiCommand
     {
         string[] enter = _namespace.Value.Length > 0 ? ["nsenter", $"--net={_namespace.Value}", "--"] : [];
         Task<ProgramRun> RunAsync(string[] command, string input) =>
-            ProgramRun.OfAsync(context, [.. enter, .. command], input, cancellationToken);
+            ProgramRun.RunAsync(context, [.. enter, .. command], input, cancellationToken);
 
         if (await InstallAsync(plan, RunAsync) is { } fault)
         {
@@ -153,7 +153,7 @@ internal sealed class RedirectTrafficCommand : ApiCommand
         if (
             !plan.RejectsInboundIPv6
             && File.Exists(IPv6Exposure.AddressFile)
-            && IPv6Exposure.WarningOf(await RunAsync(["cat", IPv6Exposure.AddressFile], "")) is { } warning
+            && IPv6Exposure.BuildWarning(await RunAsync(["cat", IPv6Exposure.AddressFile], "")) is { } warning
         )
         {
             context.Error.WriteLine(warning);

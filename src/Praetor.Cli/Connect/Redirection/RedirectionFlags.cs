@@ -70,7 +70,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     /// <summary>Builds the plan from the flags alone.</summary>
     /// <param name="hasProxy">Whether a registration will give the two ports.</param>
     /// <exception cref="CommandException">A flag is missing or has a wrong value.</exception>
-    public RedirectionPlan PlanOf(bool hasProxy)
+    public RedirectionPlan BuildPlan(bool hasProxy)
     {
         if (Validate(hasProxy) is { } fault)
         {
@@ -79,8 +79,8 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
 
         return new RedirectionPlan
         {
-            InboundPort = PortOf(_inbound),
-            OutboundPort = PortOf(_outbound) is > 0 and var port ? port : DefaultOutboundPort,
+            InboundPort = ReadPort(_inbound),
+            OutboundPort = ReadPort(_outbound) is > 0 and var port ? port : DefaultOutboundPort,
             ExcludedUsers = [Checked(_user, _user.Value, User()), .. Checked(_users, User())],
             ExcludedInboundPorts = ReadPorts(_inboundPorts),
             ExcludedOutboundPorts = ReadPorts(_outboundPorts),
@@ -91,7 +91,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
                     .Select(it => Checked(_networks, NormalizeNetwork(it), Network())),
             ],
             AgentDnsAddress = _dnsAddress.Value.Length > 0 ? Checked(_dnsAddress, _dnsAddress.Value, Address()) : null,
-            AgentDnsPort = PortOf(_dnsPort),
+            AgentDnsPort = ReadPort(_dnsPort),
             RejectsInboundIPv6 = _rejectsIPv6.Value,
         };
     }
@@ -116,7 +116,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
         return null;
     }
 
-    private static int PortOf(GoFlag<long> flag) =>
+    private static int ReadPort(GoFlag<long> flag) =>
         flag.Value is >= 0 and <= ushort.MaxValue
             ? (int)flag.Value
             : throw Invalid(flag, flag.Value.ToString(CultureInfo.InvariantCulture));

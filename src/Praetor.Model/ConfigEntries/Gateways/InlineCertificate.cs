@@ -28,10 +28,10 @@ public sealed partial record InlineCertificate : ConfigEntryRecord, IConfigEntry
     public string PrivateKey { get; init; } = "";
 
     /// <summary>The certificate's common name, and then its DNS names; empty if it cannot be parsed.</summary>
-    public IReadOnlyList<string> Hosts() => InlineCertificateRules.HostsOf(this);
+    public IReadOnlyList<string> Hosts() => InlineCertificateRules.ReadHosts(this);
 
     /// <summary>Returns null if the certificate cannot be parsed.</summary>
-    public GatewayCertificate? Validity() => InlineCertificateRules.ValidityOf(this);
+    public GatewayCertificate? Validity() => InlineCertificateRules.ReadValidity(this);
 
     public InlineCertificate Normalize() => this with { Kind = ConfigEntryKinds.InlineCertificate };
 

@@ -47,7 +47,7 @@ internal static class InlineCertificateRules
             return (rsa?.KeySize < RsaBitsMin ? $"key length must be at least {RsaBitsMin} bits" : null)
                 ?? ValidateKey(entry)
                 ?? EntryRules.ValidateFirst(
-                    HostsOf(certificate),
+                    ReadHosts(certificate),
                     static (host, _) => RouteRules.ValidateHostName(host)
                 );
         }
@@ -57,12 +57,12 @@ internal static class InlineCertificateRules
         }
     }
 
-    public static IReadOnlyList<string> HostsOf(InlineCertificate entry)
+    public static IReadOnlyList<string> ReadHosts(InlineCertificate entry)
     {
         try
         {
             using var certificate = X509Certificate2.CreateFromPem(entry.Certificate);
-            return [.. HostsOf(certificate)];
+            return [.. ReadHosts(certificate)];
         }
         catch (CryptographicException)
         {
@@ -71,7 +71,7 @@ internal static class InlineCertificateRules
         }
     }
 
-    public static GatewayCertificate? ValidityOf(InlineCertificate entry)
+    public static GatewayCertificate? ReadValidity(InlineCertificate entry)
     {
         try
         {
@@ -112,7 +112,7 @@ internal static class InlineCertificateRules
         }
     }
 
-    private static IEnumerable<string> HostsOf(X509Certificate2 certificate) =>
+    private static IEnumerable<string> ReadHosts(X509Certificate2 certificate) =>
         certificate
             .Extensions.Where(static it => it.Oid?.Value == AlternativeNamesOid)
             .SelectMany(static it => new X509SubjectAlternativeNameExtension(it.RawData).EnumerateDnsNames())

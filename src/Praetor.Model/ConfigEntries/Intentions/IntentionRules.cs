@@ -30,7 +30,7 @@ public static class IntentionRules
         (entry.Name.Length == 0 ? "Name is required" : null)
         ?? ValidateWildcard("Name", entry.Name)
         ?? ValidateProviders(entry.Jwt)
-        ?? ListOf(EntryRules.MetaFaults(entry.Meta))
+        ?? JoinFaults(EntryRules.MetaFaults(entry.Meta))
         ?? (
             entry.Sources is { Count: > 0 } sources
                 ? ValidateSources(sources, entry.Name, hasIds)
@@ -39,7 +39,7 @@ public static class IntentionRules
 
     /// <summary>Returns all validation errors of a legacy intention as one text, or null.</summary>
     public static string? ValidateLegacy(Intention intention) =>
-        ListOf([
+        JoinFaults([
             intention.SourceName.Length == 0 ? "SourceName must be set" : null,
             intention.DestinationName.Length == 0 ? "DestinationName must be set" : null,
             ValidateWildcard("SourceName", intention.SourceName),
@@ -172,7 +172,7 @@ public static class IntentionRules
     }
 
     internal static string? ValidateProviders(JwtRequirement? jwt) =>
-        ListOf(
+        JoinFaults(
             (jwt?.Providers ?? []).Select(static it => it.Name.Length == 0 ? "JWT provider name is required" : null)
         );
 
@@ -188,5 +188,5 @@ public static class IntentionRules
 
     private static string? ValidateAction(string action) => action is "allow" or "deny" ? null : ActionFault;
 
-    private static string? ListOf(IEnumerable<string?> faults) => EntryRules.ValidateAll(faults.OfType<string>());
+    private static string? JoinFaults(IEnumerable<string?> faults) => EntryRules.ValidateAll(faults.OfType<string>());
 }

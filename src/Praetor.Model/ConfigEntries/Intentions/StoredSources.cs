@@ -14,7 +14,7 @@ public static class StoredSources
         ConfigEntry.Create(ConfigEntryKinds.ServiceIntentions, new ServiceIntentions { Name = destination });
 
     /// <summary>The sources in their order, in a list that the caller may change.</summary>
-    public static List<StoredRecord<IntentionSource>> Of(ConfigEntry entry) =>
+    public static List<StoredRecord<IntentionSource>> Read(ConfigEntry entry) =>
         [.. entry.Content.Records("Sources"u8).Select(static source => new StoredRecord<IntentionSource>(source))];
 
     /// <summary>Replaces the sources, and recomputes the hash.</summary>

@@ -84,12 +84,12 @@ internal sealed class AuthMethodHandlers(
                 new AclAuthMethodListReply
                 {
                     Index = view.AclAuthMethodsIndex,
-                    AuthMethods = [.. view.AclAuthMethods(watch).Select(StubOf)],
+                    AuthMethods = [.. view.AclAuthMethods(watch).Select(ToStub)],
                 },
             cancellationToken
         );
 
-    private static AclAuthMethodStub StubOf(AclAuthMethod method) =>
+    private static AclAuthMethodStub ToStub(AclAuthMethod method) =>
         new()
         {
             Name = method.Name,

@@ -63,7 +63,7 @@ internal sealed class BindingRuleHandlers(
                     Index = view.AclBindingRulesIndex,
                     BindingRules =
                         request.AuthMethod.Length > 0
-                            ? view.AclBindingRulesOf(request.AuthMethod, watch)
+                            ? view.ListAclBindingRules(request.AuthMethod, watch)
                             : view.AclBindingRules(watch),
                 },
             cancellationToken

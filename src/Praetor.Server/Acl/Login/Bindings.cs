@@ -31,7 +31,7 @@ internal static class Bindings
                 $"{Invalid}: unknown BindType {GoQuote.Quote(rule.BindType)}",
             { BindType: not Template, BindVars: not null } =>
                 "invalid Binding Rule: BindVars cannot be set when bind type is not templated-policy.",
-            _ => ValidateName(rule, ScopeOf(example, static _ => "example")),
+            _ => ValidateName(rule, BuildScope(example, static _ => "example")),
         };
     }
 
@@ -40,16 +40,16 @@ internal static class Bindings
     /// policies that do not exist.
     /// </summary>
     /// <exception cref="AuthMethodException">A rule gives an invalid name.</exception>
-    public static AclToken? PermissionsOf(
+    public static AclToken? CollectPermissions(
         LoginIdentity identity,
         AclAuthMethod method,
         StateView view,
         string datacenter
     )
     {
-        var scope = ScopeOf(identity, LowerCase);
+        var scope = BuildScope(identity, LowerCase);
         AclToken? token = null;
-        foreach (var rule in view.AclBindingRulesOf(method.Name).Where(rule => identity.Matches(rule.Selector, out _)))
+        foreach (var rule in view.ListAclBindingRules(method.Name).Where(rule => identity.Matches(rule.Selector, out _)))
         {
             var name = Render(rule, scope, $"cannot compute \"{rule.BindType}\" bind name for bind target");
             AuthMethodException.ThrowIf(
@@ -65,7 +65,7 @@ internal static class Bindings
     private static string? ValidateName(AclBindingRule rule, InterpolationScope scope)
     {
         var fault = $"{Invalid}: invalid BindName{(rule.BindType == Template ? " or BindVars" : "")}";
-        if (!InterpolatedText.TryRender(PatternOf(rule), scope, out var name, out var error))
+        if (!InterpolatedText.TryRender(GetPattern(rule), scope, out var name, out var error))
         {
             return $"{fault}: {error.Text}";
         }
@@ -78,7 +78,7 @@ internal static class Bindings
         return fault;
     }
 
-    private static InterpolationScope ScopeOf(LoginIdentity identity, Func<string, string> convert) =>
+    private static InterpolationScope BuildScope(LoginIdentity identity, Func<string, string> convert) =>
         new(
             WireMap.From(identity.Variables.Select(it => KeyValuePair.Create(it.Name, convert(it.Value)))),
             WireMap<Func<long, string>>.Empty
@@ -89,7 +89,7 @@ internal static class Bindings
         string.Concat(value.Select(static letter => char.IsAscii(letter) ? char.ToLowerInvariant(letter) : letter));
 
     private static string Render(AclBindingRule rule, InterpolationScope scope, string context) =>
-        InterpolatedText.TryRender(PatternOf(rule), scope, out var name, out var fault)
+        InterpolatedText.TryRender(GetPattern(rule), scope, out var name, out var fault)
             ? name
             : throw new AuthMethodException($"{context}: {fault.Text}");
 
@@ -97,7 +97,7 @@ internal static class Bindings
     /// Returns the text to interpolate. For a templated policy, <c>BindName</c> names the template and has no
     /// variables.
     /// </summary>
-    private static string PatternOf(AclBindingRule rule) =>
+    private static string GetPattern(AclBindingRule rule) =>
         rule.BindType == Template ? rule.BindVars?.Name ?? "" : rule.BindName;
 
     private static bool IsValid(AclBindingRule rule, string name) =>

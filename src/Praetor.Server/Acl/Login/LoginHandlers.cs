@@ -84,7 +84,7 @@ internal sealed partial class LoginHandlers(
         CancellationToken cancellationToken
     ) =>
         Find(request.Auth.AuthMethod).TryGet(out var method, out var error)
-            ? new OidcAuthUrlReply { AuthUrl = await OidcOf(method).BeginAsync(request.Auth, cancellationToken) }
+            ? new OidcAuthUrlReply { AuthUrl = await RequireOidcValidator(method).BeginAsync(request.Auth, cancellationToken) }
             : error;
 
     private async ValueTask<RpcResult<AclToken>> FinishOidcAsync(
@@ -99,7 +99,7 @@ internal sealed partial class LoginHandlers(
             return error;
         }
 
-        var (identity, subject, meta) = await OidcOf(method).FinishAsync(request.Auth, cancellationToken);
+        var (identity, subject, meta) = await RequireOidcValidator(method).FinishAsync(request.Auth, cancellationToken);
         var description = Describe("token created via OIDC login", meta);
         if (!(await IssueAsync(method, identity, description, cancellationToken)).TryGet(out var token, out error))
         {
@@ -118,7 +118,7 @@ internal sealed partial class LoginHandlers(
                 $"{AclErrors.MissingPrefix}auth method {GoQuote.Quote(name)} not found"
             );
 
-    private OidcValidator OidcOf(AclAuthMethod method) =>
+    private OidcValidator RequireOidcValidator(AclAuthMethod method) =>
         validators.Get(method) as OidcValidator
         ?? throw new AuthMethodException($"auth method \"{method.Name}\" is not of type \"oidc\"");
 
@@ -149,7 +149,7 @@ internal sealed partial class LoginHandlers(
             return new RpcError(RpcErrorCode.Conflict, "the auth method was changed during the login; try again");
         }
 
-        if (Bindings.PermissionsOf(identity, method, view, settings.Datacenter) is not { } permissions)
+        if (Bindings.CollectPermissions(identity, method, view, settings.Datacenter) is not { } permissions)
         {
             return RpcError.PermissionDenied;
         }

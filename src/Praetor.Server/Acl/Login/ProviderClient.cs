@@ -48,7 +48,7 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         var response = await SendAsync(request, cancellationToken);
         return response.IsSuccess
             ? ForeignJson.Read(response.Body)
-            : throw new AuthMethodException($"{PlaceOf(request)} returned status {response.Status}")
+            : throw new AuthMethodException($"{FormatLocation(request)} returned status {response.Status}")
             {
                 IsTemporary = response.IsTemporaryFailure,
             };
@@ -65,7 +65,7 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AuthMethodException($"{PlaceOf(request)}: no response within {ResponseTimeMax.TotalSeconds} s")
+            throw new AuthMethodException($"{FormatLocation(request)}: no response within {ResponseTimeMax.TotalSeconds} s")
             {
                 IsTemporary = true,
             };
@@ -81,7 +81,7 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         }
         catch (IOException failure)
         {
-            throw new AuthMethodException($"{PlaceOf(request)}: {failure.Message}") { IsTemporary = true };
+            throw new AuthMethodException($"{FormatLocation(request)}: {failure.Message}") { IsTemporary = true };
         }
         finally
         {
@@ -90,5 +90,5 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
     }
 
     // Omits the user name and the query, which may be secret.
-    private static string PlaceOf(WebCall request) => request.Url.Authority + request.Url.AbsolutePath;
+    private static string FormatLocation(WebCall request) => request.Url.Authority + request.Url.AbsolutePath;
 }

@@ -44,14 +44,14 @@ internal static class AclLinks
         (links ?? []).Any(link => NameCase.Same(link.ID, id));
 
     /// <summary>Returns the token's roles, without deleted roles.</summary>
-    public static AclRole[] RolesOf(AclToken token, StateView view) =>
+    public static AclRole[] ListRoles(AclToken token, StateView view) =>
         AclSteps.Existing(token.Roles?.Select(link => link.ID), id => view.AclRoleById(id)?.WithCurrentLinks(view));
 
     /// <summary>
     /// Returns the IDs of the policies that a token links to, directly or through a role. Some of these policies may
     /// have been deleted.
     /// </summary>
-    public static IEnumerable<string> PolicyIdsOf(AclToken token, StateView view) =>
+    public static IEnumerable<string> ListPolicyIds(AclToken token, StateView view) =>
         (token.Policies ?? [])
             .Concat((token.Roles ?? []).SelectMany(link => view.AclRoleById(link.ID)?.Policies ?? []))
             .Select(link => link.ID);

@@ -85,12 +85,12 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
                 new AclPolicyListReply
                 {
                     Index = view.AclPoliciesIndex,
-                    Policies = [.. view.AclPolicies(watch).Select(StubOf)],
+                    Policies = [.. view.AclPolicies(watch).Select(ToStub)],
                 },
             cancellationToken
         );
 
-    private static AclPolicyStub StubOf(AclPolicy policy) =>
+    private static AclPolicyStub ToStub(AclPolicy policy) =>
         new()
         {
             ID = policy.ID,
@@ -128,7 +128,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
             return RpcError.Invalid("Invalid Policy: no Name is set");
         }
 
-        if (policy.Name != BuiltinOf(policy)?.Name && ObjectNames.ValidatePolicy(policy.Name) is { } invalid)
+        if (policy.Name != FindBuiltin(policy)?.Name && ObjectNames.ValidatePolicy(policy.Name) is { } invalid)
         {
             return RpcError.Invalid($"Invalid Policy: invalid Name. {invalid}");
         }
@@ -142,7 +142,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
     }
 
     private static string? ValidateRules(AclPolicy policy, string? presentRules) =>
-        BuiltinOf(policy)?.Name switch
+        FindBuiltin(policy)?.Name switch
         {
             { } name when policy.Datacenters is [_, ..] =>
                 $"Changing the Datacenters of the {name} policy is not permitted",
@@ -151,7 +151,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
             _ => PolicyParser.ValidateNew(policy.Rules),
         };
 
-    private static AclPolicy? BuiltinOf(AclPolicy policy) =>
+    private static AclPolicy? FindBuiltin(AclPolicy policy) =>
         AclInitialisation.Policies.FirstOrDefault(builtin => builtin.ID == policy.ID);
 
     private async ValueTask<RpcResult<string>> DeleteAsync(
@@ -170,7 +170,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
             return AclErrors.Missing("policy");
         }
 
-        if (BuiltinOf(policy) is { } builtin)
+        if (FindBuiltin(policy) is { } builtin)
         {
             return RpcError.Invalid($"Delete operation not permitted on the builtin {builtin.Name} policy");
         }

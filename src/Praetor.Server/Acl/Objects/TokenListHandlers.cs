@@ -38,7 +38,7 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
                 return new AclTokenListReply
                 {
                     Index = view.AclTokensIndex,
-                    Tokens = [.. tokens.Select(token => StubOf(Shown(token, view, permissions)))],
+                    Tokens = [.. tokens.Select(token => ToStub(Shown(token, view, permissions)))],
                 };
             },
             cancellationToken
@@ -92,17 +92,17 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
             { Policy.Length: > 0 } => AclLinks.Has(token.Policies, request.Policy),
             { Role.Length: > 0 } => AclLinks.Has(token.Roles, request.Role),
             { AuthMethod.Length: > 0 } => NameCase.Same(token.AuthMethod, request.AuthMethod),
-            { ServiceName.Length: > 0 } => ServicesOf(token).Contains(request.ServiceName, NameCase.Comparer),
+            { ServiceName.Length: > 0 } => ListServices(token).Contains(request.ServiceName, NameCase.Comparer),
             _ => true,
         };
 
-    private static IEnumerable<string?> ServicesOf(AclToken token) =>
+    private static IEnumerable<string?> ListServices(AclToken token) =>
         (token.TemplatedPolicies ?? [])
             .Where(it => it.TemplateName == PolicyTemplate.Service.Name)
             .Select(it => it.TemplateVariables?.Name)
             .Concat((token.ServiceIdentities ?? []).Select(it => it.ServiceName));
 
-    private static AclTokenStub StubOf(AclToken token) =>
+    private static AclTokenStub ToStub(AclToken token) =>
         new()
         {
             AccessorID = token.AccessorID,

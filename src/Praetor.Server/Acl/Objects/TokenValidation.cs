@@ -43,7 +43,7 @@ internal static class TokenValidation
             );
         }
 
-        return WithGrantsOf(
+        return ResolveGrants(
             token,
             view,
             token with
@@ -74,7 +74,7 @@ internal static class TokenValidation
 
         var fault = ValidateUpdate(token, present);
         return fault is null
-            ? WithGrantsOf(token, view, present with { Description = token.Description })
+            ? ResolveGrants(token, view, present with { Description = token.Description })
             : RpcError.Invalid(fault);
     }
 
@@ -152,7 +152,7 @@ internal static class TokenValidation
 
     private static GoTime? GetExpiration(AclToken token) => token.ExpirationTime is { IsZero: false } end ? end : null;
 
-    private static RpcResult<AclToken> WithGrantsOf(AclToken requested, StateView view, AclToken token)
+    private static RpcResult<AclToken> ResolveGrants(AclToken requested, StateView view, AclToken token)
     {
         if (
             !AclLinks.ToRoles(view, requested.Roles).TryGet(out var roles, out var error)

@@ -76,7 +76,7 @@ internal sealed class TokenWriter(
     /// is derived from the node name, so repeated requests return the same token and cannot fill the state store. The
     /// caller must validate the name.
     /// </summary>
-    public async ValueTask<RpcResult<AclToken>> OfNodeAsync(string node, CancellationToken cancellationToken)
+    public async ValueTask<RpcResult<AclToken>> EnsureNodeTokenAsync(string node, CancellationToken cancellationToken)
     {
         var accessor = UuidText.Derive($"auto-config/{settings.Datacenter}/{NameCase.Lower(node)}");
         var wanted = new AclToken

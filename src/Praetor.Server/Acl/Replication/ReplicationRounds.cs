@@ -160,7 +160,7 @@ internal sealed partial class ReplicationRounds(
     /// </summary>
     private RpcError? ValidateFeatures(IEnumerable<IAclGrants> records) =>
         FeatureSearch.In(records) is { } features && features.Version > versions.Usable
-            ? features.RejectionBy(versions.OfRaising())
+            ? features.RejectionBy(versions.ListLimitsForRaising())
             : null;
 
     /// <summary>Returns null if an earlier round has stored the result.</summary>
@@ -204,10 +204,10 @@ internal sealed partial class ReplicationRounds(
         var others = changes.Changed.Where(it => !changes.IsRenamed(it));
         return await WriteEachAsync(changes.Gone.Chunk(TokenExpiry.BatchMax), changes.Delete)
             ?? (renamed is [] ? null : await changes.Write([.. renamed.Select(changes.WithInterimName), .. renamed]))
-            ?? await WriteEachAsync(BatchesOf(others, entryBytes), changes.Write);
+            ?? await WriteEachAsync(SplitIntoBatches(others, entryBytes), changes.Write);
     }
 
-    private static IEnumerable<T[]> BatchesOf<T>(IEnumerable<T> records, int entryBytes)
+    private static IEnumerable<T[]> SplitIntoBatches<T>(IEnumerable<T> records, int entryBytes)
         where T : IWireRecord<T>
     {
         var (batch, bytes) = (new List<T>(), 0);

@@ -48,21 +48,21 @@ internal sealed class TokenReadHandlers(
             ServedBy.Leader,
             ResolvePoliciesAsync,
             resolvesToken: false,
-            inPrimary: it => !IsReplicated(SecretOf(it))
+            inPrimary: it => !IsReplicated(GetSecret(it))
         );
         table.Add(
             AclMethods.RoleResolve,
             ServedBy.Leader,
             ResolveRolesAsync,
             resolvesToken: false,
-            inPrimary: it => !IsReplicated(SecretOf(it))
+            inPrimary: it => !IsReplicated(GetSecret(it))
         );
     }
 
     private static bool IsByAccessor(AclTokenReadRequest request) =>
         request.TokenIDType == AclTokenReadRequest.ByAccessor;
 
-    private static string SecretOf(AclQuery request) =>
+    private static string GetSecret(AclQuery request) =>
         request.Token.Length > 0 ? request.Token : AnonymousToken.Secret;
 
     /// <summary>
@@ -92,7 +92,7 @@ internal sealed class TokenReadHandlers(
             caller,
             UuidText.ValidateLookup(request.TokenID, "acl token"),
             (view, watch, permissions) =>
-                ReplyOf(request, view, view.AclTokenByAccessor(request.TokenID, watch), !permissions.CanSeeTokens()),
+                BuildReply(request, view, view.AclTokenByAccessor(request.TokenID, watch), !permissions.CanSeeTokens()),
             cancellationToken
         );
 
@@ -111,12 +111,12 @@ internal sealed class TokenReadHandlers(
             request,
             caller,
             (view, watch, _) =>
-                ReplyOf(request, view, view.AclTokenBySecret(request.TokenID, watch), isRedacted: false),
+                BuildReply(request, view, view.AclTokenBySecret(request.TokenID, watch), isRedacted: false),
             cancellationToken
         );
     }
 
-    private RpcResult<AclTokenReply> ReplyOf(
+    private RpcResult<AclTokenReply> BuildReply(
         AclTokenReadRequest request,
         StateView view,
         AclToken? token,
@@ -140,13 +140,13 @@ internal sealed class TokenReadHandlers(
 
     private AclTokenReply Expanded(AclTokenReply reply, AclToken token, StateView view)
     {
-        var roles = AclLinks.RolesOf(token, view);
+        var roles = AclLinks.ListRoles(token, view);
         var synthetic = SyntheticPolicies.Create(token).Concat(roles.SelectMany(SyntheticPolicies.Create));
         return reply with
         {
             ExpandedPolicies =
             [
-                .. AclSteps.Existing(AclLinks.PolicyIdsOf(token, view), id => view.AclPolicyById(id)),
+                .. AclSteps.Existing(AclLinks.ListPolicyIds(token, view), id => view.AclPolicyById(id)),
                 .. synthetic.DistinctBy(policy => policy.ID),
             ],
             ExpandedRoles = roles is [] ? null : roles,
@@ -161,7 +161,7 @@ internal sealed class TokenReadHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        AuthorizeUnlinked(request, request.PolicyIDs, AclLinks.PolicyIdsOf)
+        AuthorizeUnlinked(request, request.PolicyIDs, AclLinks.ListPolicyIds)
         ?? await queries.RunAsync<AclPolicyBatchReply>(
             request with
             {
@@ -207,7 +207,7 @@ internal sealed class TokenReadHandlers(
     )
     {
         var view = store.View();
-        if (view.AclTokenBySecret(SecretOf(request)) is not { } token || token.IsExpired(time.GetUtcNow()))
+        if (view.AclTokenBySecret(GetSecret(request)) is not { } token || token.IsExpired(time.GetUtcNow()))
         {
             return RpcError.TokenNotFound;
         }

@@ -61,7 +61,7 @@ internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
         return changed.Contains(token.AccessorID)
             || changed.Contains(token.AuthMethod)
             || (token.Roles ?? []).Any(link => changed.Contains(link.ID))
-            || AclLinks.PolicyIdsOf(token, view).Any(changed.Contains);
+            || AclLinks.ListPolicyIds(token, view).Any(changed.Contains);
     }
 
     private static IEnumerable<string>? ChangedBy(MessageType type, ReadOnlySpan<byte> record) =>

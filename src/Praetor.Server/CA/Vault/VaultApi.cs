@@ -57,13 +57,13 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         throw new CAException(
             new RpcError(
                 response.IsTemporaryFailure ? RpcErrorCode.NotReady : RpcErrorCode.Invalid,
-                string.Create(CultureInfo.InvariantCulture, $"{PlaceOf(call)} with status {response.Status}: {text}")
+                string.Create(CultureInfo.InvariantCulture, $"{DescribeCall(call)} with status {response.Status}: {text}")
             )
         );
     }
 
     /// <summary>Builds a JSON object for use in a request body.</summary>
-    public static WireMap<object?> ObjectOf(params (string Name, object? Value)[] members) =>
+    public static WireMap<object?> BuildObject(params (string Name, object? Value)[] members) =>
         WireMap.From(members.Select(static it => KeyValuePair.Create(it.Name, it.Value)));
 
     /// <summary>Reads a file on this server, and trims the surrounding white space.</summary>
@@ -81,12 +81,12 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         await _connections.AcquireAsync(cancellationToken);
         try
         {
-            var response = await seams.Web.SendAsync(RequestOf(call, token), cancellationToken);
+            var response = await seams.Web.SendAsync(BuildRequest(call, token), cancellationToken);
             return response.IsSuccess || token.Length == 0 ? response : Without(token, response);
         }
         catch (IOException failure)
         {
-            throw new CAException(new RpcError(RpcErrorCode.NotReady, $"{PlaceOf(call)}: {failure.Message}"));
+            throw new CAException(new RpcError(RpcErrorCode.NotReady, $"{DescribeCall(call)}: {failure.Message}"));
         }
         finally
         {
@@ -94,7 +94,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         }
     }
 
-    private static string PlaceOf(VaultCall call) => $"Vault request failed: {call.Method} /v1/{call.Path}";
+    private static string DescribeCall(VaultCall call) => $"Vault request failed: {call.Method} /v1/{call.Path}";
 
     private static WebReply Without(string token, WebReply response)
     {
@@ -102,7 +102,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         return response with { Body = Encoding.UTF8.GetBytes(text) };
     }
 
-    private WebCall RequestOf(VaultCall call, string token)
+    private WebCall BuildRequest(VaultCall call, string token)
     {
         (string, string Value)[] headers =
         [
@@ -119,7 +119,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         {
             Method = call.Method,
             Headers = [.. headers.Where(static header => header.Value.Length > 0)],
-            Body = call.Body is { } body ? new ForeignJson(ObjectOf(body)).ToJson() : null,
+            Body = call.Body is { } body ? new ForeignJson(BuildObject(body)).ToJson() : null,
             CACertificates = CACertificates(),
             Certificate = config.CertFile.Length > 0 ? (GetText(config.CertFile), GetText(config.KeyFile)) : null,
             ServerName = config.TLSServerName,

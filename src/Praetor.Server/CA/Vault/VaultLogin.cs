@@ -50,12 +50,12 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
         }
     }
 
-    private static (string, object?)[] MembersOf(ForeignJson json) =>
+    private static (string, object?)[] ListMembers(ForeignJson json) =>
         [.. json.Members.Select(static it => (it.Key, it.Value))];
 
     private async ValueTask<(string, object?)[]> BodyAsync(CancellationToken cancellationToken) =>
         !VaultSettings.ReadsCredential(method)
-            ? MembersOf(_given)
+            ? ListMembers(_given)
             : method.Type switch
             {
                 "kubernetes" =>
@@ -69,15 +69,15 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
                     ("role_id", api.GetText(Required("role_id_file_path"))),
                     ("secret_id", Text("secret_id_file_path") is { Length: > 0 } file ? api.GetText(file) : ""),
                 ],
-                "aws" when Text("type", "iam") == "iam" => await OfAwsAsync(cancellationToken),
-                "gcp" when Text("type", "gce") == "gce" => await OfGoogleAsync(cancellationToken),
-                "azure" => await OfAzureAsync(cancellationToken),
+                "aws" when Text("type", "iam") == "iam" => await BuildAwsLoginAsync(cancellationToken),
+                "gcp" when Text("type", "gce") == "gce" => await BuildGoogleLoginAsync(cancellationToken),
+                "azure" => await BuildAzureLoginAsync(cancellationToken),
                 _ => throw new CAException(
                     $"Praetor cannot use the host's identity for this kind of {method.Type} login. Put the credential into Params"
                 ),
             };
 
-    private async ValueTask<(string, object?)[]> OfAwsAsync(CancellationToken cancellationToken)
+    private async ValueTask<(string, object?)[]> BuildAwsLoginAsync(CancellationToken cancellationToken)
     {
         var options = new AwsLoginOptions
         {
@@ -92,10 +92,10 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
         };
         var sign = seams.AwsLogin ?? throw new IOException("this server has no AWS credentials");
         var signed = ForeignJson.Read(Encoding.UTF8.GetBytes(await sign(options, cancellationToken)));
-        return [("role", Text("role")), .. MembersOf(signed)];
+        return [("role", Text("role")), .. ListMembers(signed)];
     }
 
-    private async ValueTask<(string, object?)[]> OfGoogleAsync(CancellationToken cancellationToken)
+    private async ValueTask<(string, object?)[]> BuildGoogleLoginAsync(CancellationToken cancellationToken)
     {
         var role = Required("role");
         var account = Uri.EscapeDataString(Text("service_account", "default"));
@@ -105,7 +105,7 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
         return [("role", role), ("jwt", Encoding.UTF8.GetString(token))];
     }
 
-    private async ValueTask<(string, object?)[]> OfAzureAsync(CancellationToken cancellationToken)
+    private async ValueTask<(string, object?)[]> BuildAzureLoginAsync(CancellationToken cancellationToken)
     {
         var (role, resource) = (Required("role"), Uri.EscapeDataString(Required("resource")));
         var machine = (await RequestAsync("instance?api-version=2021-05-01"))["compute"];

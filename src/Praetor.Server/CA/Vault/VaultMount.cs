@@ -39,7 +39,7 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
     /// <summary>Creates the mount with the given default and maximum certificate lifetime.</summary>
     public async ValueTask CreateAsync(string kind, GoDuration lifetime, CancellationToken cancellationToken)
     {
-        var leases = VaultApi.ObjectOf(
+        var leases = VaultApi.BuildObject(
             ("default_lease_ttl", lifetime.ToString()),
             ("max_lease_ttl", lifetime.ToString())
         );

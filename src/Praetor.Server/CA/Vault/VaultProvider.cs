@@ -80,7 +80,7 @@ internal sealed class VaultProvider : ICAProvider
 
         if (root is not { Length: > 0 })
         {
-            var names = CANames.OfPrimary(Name, state.TrustDomain, _seams.Ids);
+            var names = CANames.CreateForPrimary(Name, state.TrustDomain, _seams.Ids);
             var made = await _root.WriteAsync(
                 "root/generate/internal",
                 [.. NewKey(names), ("ttl", Common.RootCertTTL.ToString())],
@@ -122,7 +122,7 @@ internal sealed class VaultProvider : ICAProvider
             await _root.WriteAsync(
                 "root/sign-intermediate",
                 [
-                    .. NamesOf(request.Names),
+                    .. BuildNameFields(request.Names),
                     ("csr", request.Pem),
                     ("max_path_length", 0L),
                     ("ttl", Common.IntermediateCertTTL.ToString()),
@@ -188,11 +188,11 @@ internal sealed class VaultProvider : ICAProvider
 
     private static string CertificateIn(ForeignJson response) => response["certificate"].Text.Trim() + "\n";
 
-    private static (string, object?)[] NamesOf(SubjectNames names) =>
+    private static (string, object?)[] BuildNameFields(SubjectNames names) =>
         [("common_name", names.CommonName), ("exclude_cn_from_sans", true), ("uri_sans", names.Uris[0])];
 
     private (string, object?)[] NewKey(SubjectNames names) =>
-        [.. NamesOf(names), ("key_bits", (long)Common.PrivateKeyBits), ("key_type", Common.PrivateKeyType)];
+        [.. BuildNameFields(names), ("key_bits", (long)Common.PrivateKeyBits), ("key_type", Common.PrivateKeyType)];
 
     private CertificateDetails GetDetails(string pem) => _seams.Certificates.GetDetails(pem);
 

@@ -51,7 +51,7 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
     public async ValueTask<TimeSpan?> KeepAliveAsync(CancellationToken cancellationToken)
     {
         var token = await DataAsync(new("GET", "auth/token/lookup-self", config.Namespace), cancellationToken);
-        var (left, lease) = (SecondsOf(token["ttl"]), SecondsOf(token["creation_ttl"]));
+        var (left, lease) = (ReadSeconds(token["ttl"]), ReadSeconds(token["creation_ttl"]));
         var isRenewable = token["renewable"].Value is true;
         if (left == 0 || (!isRenewable && config.AuthMethod is null))
         {
@@ -62,7 +62,7 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
         {
             var call = new VaultCall("PUT", "auth/token/renew-self", config.Namespace, [("increment", lease)]);
             var renewed = VaultApi.EnsureSuccess(call, await SendAsync(call, cancellationToken));
-            left = SecondsOf(VaultApi.ParseJson(renewed)["auth"]["lease_duration"]);
+            left = ReadSeconds(VaultApi.ParseJson(renewed)["auth"]["lease_duration"]);
         }
 
         if (2 * left <= lease)
@@ -74,7 +74,7 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
         return TimeSpan.FromSeconds(left);
     }
 
-    private static long SecondsOf(ForeignJson value) =>
+    private static long ReadSeconds(ForeignJson value) =>
         value.Value is double seconds ? (long)Math.Clamp(seconds, 0, int.MaxValue) : 0;
 
     /// <param name="spent">A token that is to be replaced, if that is possible now.</param>

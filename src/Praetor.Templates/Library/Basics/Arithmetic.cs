@@ -16,7 +16,7 @@ internal static class Arithmetic
         {
             functions.Add(
                 name,
-                (object? right, object? left) => Compute(name, NumberOf(name, left), NumberOf(name, right))
+                (object? right, object? left) => Compute(name, ToNumber(name, left), ToNumber(name, right))
             );
         }
     }
@@ -27,7 +27,7 @@ internal static class Arithmetic
     public static long Compute(string name, long left, long right) =>
         unchecked((long)Compute<Int128>(name, left, right));
 
-    private static object NumberOf(string name, object? value) =>
+    private static object ToNumber(string name, object? value) =>
         GoValues.ToScalar(value) switch
         {
             nint number => (long)number,
@@ -47,7 +47,7 @@ internal static class Arithmetic
                 _ => Compute<double>(name, ToReal(left), ToReal(right)),
             },
             (ulong one, ulong other) => Compute<ulong>(name, one, other),
-            _ => (object)Compute(name, SignedOf(left), SignedOf(right)),
+            _ => (object)Compute(name, ToSigned(left), ToSigned(right)),
         };
 
     private static T Compute<T>(string name, T left, T right)
@@ -68,5 +68,5 @@ internal static class Arithmetic
 
     private static double ToReal(object number) => number as double? ?? (double)(GoValues.ToInteger(number) ?? 0);
 
-    private static long SignedOf(object number) => unchecked((long)(GoValues.ToInteger(number) ?? 0));
+    private static long ToSigned(object number) => unchecked((long)(GoValues.ToInteger(number) ?? 0));
 }

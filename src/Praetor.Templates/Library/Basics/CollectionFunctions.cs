@@ -7,7 +7,7 @@ namespace Praetor.Templates.Library.Basics;
 /// <summary>The functions of consul-template for lists, maps and loops.</summary>
 internal static class CollectionFunctions
 {
-    private static readonly GoType Counter = GoType.ChannelOf(GoType.Int64);
+    private static readonly GoType Counter = GoType.CreateChannel(GoType.Int64);
 
     public static void AddTo(FunctionSet functions) =>
         functions
@@ -70,8 +70,8 @@ internal static class CollectionFunctions
     {
         var (next, end) = bounds switch
         {
-            [var only] => (0, BoundOf(only)),
-            [var first, var second] => (BoundOf(first), BoundOf(second)),
+            [var only] => (0, ToBound(only)),
+            [var first, var second] => (ToBound(first), ToBound(second)),
             _ => throw new TemplateException(
                 $"loop: wrong number of arguments, expected 1 or 2, but got {bounds.Length}"
             ),
@@ -79,7 +79,7 @@ internal static class CollectionFunctions
         return new GoChannel(Counter, () => next < end ? next++ : null);
     }
 
-    private static long BoundOf(object? value) =>
+    private static long ToBound(object? value) =>
         GoValues.ToInteger(value) is { } number ? unchecked((long)number)
         : GoValues.ToScalar(value) is string text ? TextFunctions.ParseInt(text)
         : throw new TemplateException(GoFormat.Sprintf("loop: bad argument type: %T", [value]));

@@ -10,7 +10,7 @@ internal static class DocumentValues
     /// Converts a value of a named type to the scalar or <see cref="Times.Moment"/> to write, and a nil pointer to
     /// null. Returns any other value unchanged.
     /// </summary>
-    public static object? PlainOf(object? value) =>
+    public static object? ToPlain(object? value) =>
         value switch
         {
             GoObject time when time.Type == TimeValues.TimeType => TimeValues.ToMoment(time),

@@ -35,8 +35,8 @@ internal static class FormatFunctions
                 static (CancellationToken token, string text) =>
                     text.Length == 0 ? new GoMap(GoType.AnyMap, []) : YamlReader.Read(text, token)
             )
-            .Add("toYAML", static (object? value) => Named("toYAML", () => YamlPrinter.TextOf(value)))
-            .Add("toTOML", static (object? value) => Named("toTOML", () => TomlPrinter.TextOf(value)))
+            .Add("toYAML", static (object? value) => Named("toYAML", () => YamlPrinter.Format(value)))
+            .Add("toTOML", static (object? value) => Named("toTOML", () => TomlPrinter.Format(value)))
             .Add<string>("base64Encode", ToBase64)
             .Add("base64Decode", static (string text) => Named("base64Decode", () => FromBase64(text)))
             .Add("base64URLEncode", static (string text) => SwapAlphabets(ToBase64(text)))

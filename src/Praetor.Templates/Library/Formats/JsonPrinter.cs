@@ -14,7 +14,7 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
     private readonly ValueWalk _walk = new();
     private int _depth;
 
-    public string TextOf(object? value)
+    public string Format(object? value)
     {
         try
         {
@@ -28,7 +28,7 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
     }
 
     /// <summary>The escapes that JSON and TOML share; null for any other character.</summary>
-    public static string? EscapeOf(char character) =>
+    public static string? FindEscape(char character) =>
         character switch
         {
             '"' => "\\\"",
@@ -38,11 +38,11 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
             '\t' => @"\t",
             '\b' => @"\b",
             '\f' => @"\f",
-            < ' ' => CodeOf(character),
+            < ' ' => FormatUnicodeEscape(character),
             _ => null,
         };
 
-    private static string CodeOf(char character) =>
+    private static string FormatUnicodeEscape(char character) =>
         string.Create(CultureInfo.InvariantCulture, $"\\u{(int)character:x4}");
 
     private void Print(object? value)
@@ -65,7 +65,7 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
                 PrintText(text);
                 break;
             case double number:
-                _output.Append(JsonNumber.TextOf(number));
+                _output.Append(JsonNumber.Format(number));
                 break;
             case GoList list:
                 PrintAll('[', list.Items.Select(static it => ((string?)null, it)), ']');
@@ -133,11 +133,11 @@ internal sealed class JsonPrinter(bool isPretty, bool escapesHtml)
             var character = text[at];
             var escape = character switch
             {
-                '<' or '>' or '&' when escapesHtml => CodeOf(character),
-                '\u2028' or '\u2029' => CodeOf(character),
+                '<' or '>' or '&' when escapesHtml => FormatUnicodeEscape(character),
+                '\u2028' or '\u2029' => FormatUnicodeEscape(character),
                 _ when GoString.EscapedByte(character) is not null
                         && (at == 0 || !char.IsHighSurrogate(text[at - 1])) => @"\ufffd",
-                _ => EscapeOf(character),
+                _ => FindEscape(character),
             };
             _output.AppendBounded(escape ?? text.AsSpan(at, 1));
         }

@@ -18,7 +18,7 @@ internal sealed class TomlPrinter
     /// Formats a map or struct as a document without leading or trailing white space. Nil members are omitted.
     /// </summary>
     /// <exception cref="TemplateException">TOML cannot represent the value, or the value is too large.</exception>
-    public static string TextOf(object? value)
+    public static string Format(object? value)
     {
         var printer = new TomlPrinter();
         printer.PrintTable(
@@ -28,12 +28,12 @@ internal sealed class TomlPrinter
         return printer._output.ToString().Trim();
     }
 
-    private static bool IsTable(object? value) => DocumentValues.PlainOf(value) is GoMap or GoStruct;
+    private static bool IsTable(object? value) => DocumentValues.ToPlain(value) is GoMap or GoStruct;
 
     private static bool HasHeader(object? value) =>
         IsTable(value) || (value is GoList { Items: [_, ..] items } && items.All(IsTable));
 
-    private static IEnumerable<(string Key, object? Value)> MembersOf(object? table)
+    private static IEnumerable<(string Key, object? Value)> ListMembers(object? table)
     {
         IEnumerable<(string Name, object? Value)> members = table switch
         {
@@ -46,10 +46,10 @@ internal sealed class TomlPrinter
         return members
             .Where(static it => it.Value is not (null or GoObject { IsNil: true }))
             .OrderBy(static it => HasHeader(it.Value))
-            .Select(static it => (KeyOf(it.Name), it.Value));
+            .Select(static it => (FormatKey(it.Name), it.Value));
     }
 
-    private static string KeyOf(string name) =>
+    private static string FormatKey(string name) =>
         name.Length > 0 && name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '_' or '-')
             ? name
             : Quoted(name);
@@ -59,7 +59,7 @@ internal sealed class TomlPrinter
         var quoted = new StringBuilder("\"");
         for (var at = 0; at < text.Length; at++)
         {
-            quoted.AppendBounded(text[at] == '\x7f' ? @"\u007f" : JsonPrinter.EscapeOf(text[at]) ?? text.AsSpan(at, 1));
+            quoted.AppendBounded(text[at] == '\x7f' ? @"\u007f" : JsonPrinter.FindEscape(text[at]) ?? text.AsSpan(at, 1));
         }
 
         return quoted.Append('"').ToString();
@@ -74,7 +74,7 @@ internal sealed class TomlPrinter
             double.NaN => "nan",
             double.PositiveInfinity => "+inf",
             double.NegativeInfinity => "-inf",
-            double number => (double.IsNegative(number) ? "-" : "") + ExactDecimal.Of(Math.Abs(number)).WithPoint(),
+            double number => (double.IsNegative(number) ? "-" : "") + ExactDecimal.FromDouble(Math.Abs(number)).WithPoint(),
             GoObject other => throw new TemplateException($"unsupported type: {other.Type}"),
             _ => GoFormat.ToText(value),
         };
@@ -83,7 +83,7 @@ internal sealed class TomlPrinter
     {
         using var level = _walk.Enter();
         var indent = new string(' ', 2 * path.Length);
-        foreach (var (key, value) in MembersOf(table))
+        foreach (var (key, value) in ListMembers(table))
         {
             if (!HasHeader(value))
             {
@@ -113,11 +113,11 @@ internal sealed class TomlPrinter
         }
         else if (IsTable(value))
         {
-            PrintAll('{', MembersOf(value).Select(static it => (it.Key + " = ", it.Value)), '}');
+            PrintAll('{', ListMembers(value).Select(static it => (it.Key + " = ", it.Value)), '}');
         }
         else
         {
-            _output.AppendBounded(ScalarText(DocumentValues.PlainOf(value)));
+            _output.AppendBounded(ScalarText(DocumentValues.ToPlain(value)));
         }
     }
 

@@ -16,10 +16,10 @@ internal static class YamlKeyOrder
             (string one, string other) => Compare(one, other),
             (string, _) => 1,
             (_, string) => -1,
-            _ => NumberOf(left).CompareTo(NumberOf(right)),
+            _ => ToNumber(left).CompareTo(ToNumber(right)),
         };
 
-    private static double NumberOf(object key) =>
+    private static double ToNumber(object key) =>
         key as double? ?? (double)(GoValues.ToInteger(key) ?? (key is true ? 1 : 0));
 
     private static int Compare(string left, string right)
@@ -38,10 +38,10 @@ internal static class YamlKeyOrder
         // Zeros that follow a nonzero digit are not leading zeros.
         var isInNumber =
             left.AsSpan(0, at).TrimEnd('0') is [.., >= '1' and <= '9'] && (left[at] == '0' || right[at] == '0');
-        return RankOf(left, at, isInNumber).CompareTo(RankOf(right, at, isInNumber));
+        return ReadRank(left, at, isInNumber).CompareTo(ReadRank(right, at, isInNumber));
     }
 
-    private static (long Number, int End, char First) RankOf(string key, int at, bool isInNumber)
+    private static (long Number, int End, char First) ReadRank(string key, int at, bool isInNumber)
     {
         var (number, end) = (isInNumber ? 1L : 0L, at);
         for (; end < key.Length && char.IsAsciiDigit(key[end]); end++)

@@ -24,7 +24,7 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
 
     /// <summary>Formats the value as one document without leading or trailing white space.</summary>
     /// <exception cref="TemplateException">YAML cannot represent the value, or the value is too large.</exception>
-    public static string TextOf(object? value)
+    public static string Format(object? value)
     {
         var output = new StringBuilder();
 #pragma warning disable RS0030 // The emitter takes only a TextWriter; this one writes a string.
@@ -41,7 +41,7 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
         return value is "" ? "\"\"" : output.Replace("\t", @"\t").ToString().Trim();
     }
 
-    private static Scalar ScalarOf(string text)
+    private static Scalar ToScalar(string text)
     {
         var bytes = GoString.ToBytes(text);
         if (!Utf8.IsValid(bytes))
@@ -61,11 +61,11 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
             );
         }
 
-        var style = StyleOf(text);
+        var style = ChooseStyle(text);
         return new Scalar(default, default, text, NeedsEscapes(text) ? ScalarStyle.DoubleQuoted : style, true, true);
     }
 
-    private static ScalarStyle StyleOf(string text)
+    private static ScalarStyle ChooseStyle(string text)
     {
         if (text.Contains('\n'))
         {
@@ -100,7 +100,7 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
         || text.Contains(": ", StringComparison.Ordinal)
         || text.Contains(" #", StringComparison.Ordinal);
 
-    private static string PlainTextOf(object? value) =>
+    private static string FormatPlainText(object? value) =>
         value switch
         {
             null => "null",
@@ -116,10 +116,10 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
     {
         using var level = _walk.Enter();
         GoValues.CheckLength(output.Length);
-        switch (DocumentValues.PlainOf(value))
+        switch (DocumentValues.ToPlain(value))
         {
             case string text:
-                emitter.Emit(ScalarOf(text));
+                emitter.Emit(ToScalar(text));
                 break;
             case GoList list:
                 emitter.Emit(new SequenceStart(default, default, true, SequenceStyle.Block));
@@ -140,7 +140,7 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
                 PrintMap(record.Type.Fields.Select(static object (it) => NameCase.Lower(it.Name)).Zip(record.Values));
                 break;
             case var scalar:
-                emitter.Emit(new Scalar(default, default, PlainTextOf(scalar), ScalarStyle.Plain, true, true));
+                emitter.Emit(new Scalar(default, default, FormatPlainText(scalar), ScalarStyle.Plain, true, true));
                 break;
         }
     }

@@ -46,7 +46,7 @@ internal sealed class YamlReader(IParser parser, CancellationToken cancellationT
         }
     }
 
-    private static object? ValueOf(Scalar scalar)
+    private static object? ResolveScalar(Scalar scalar)
     {
         if (scalar.Tag.IsEmpty)
         {
@@ -59,14 +59,14 @@ internal sealed class YamlReader(IParser parser, CancellationToken cancellationT
             ("!!binary", _) => FormatFunctions.FromBase64(scalar.Value),
             ("!!float", nint whole) => (double)whole,
             (not ("!!null" or "!!bool" or "!!int" or "!!float"), _) => scalar.Value,
-            var (_, value) when TagOf(value) == tag => value,
+            var (_, value) when GetTag(value) == tag => value,
             var (_, value) => throw new TemplateException(
-                $"yaml: cannot decode {TagOf(value)} `{scalar.Value}` as a {tag}"
+                $"yaml: cannot decode {GetTag(value)} `{scalar.Value}` as a {tag}"
             ),
         };
     }
 
-    private static string TagOf(object? value) =>
+    private static string GetTag(object? value) =>
         value switch
         {
             null => "!!null",
@@ -114,7 +114,7 @@ internal sealed class YamlReader(IParser parser, CancellationToken cancellationT
         _anchors[node.Anchor] = Unfinished;
         return _anchors[node.Anchor] = node switch
         {
-            Scalar scalar => ValueOf(scalar),
+            Scalar scalar => ResolveScalar(scalar),
             SequenceStart => ReadList(),
             _ => ReadMap(),
         };

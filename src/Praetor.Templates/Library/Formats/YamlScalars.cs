@@ -27,8 +27,8 @@ internal static partial class YamlScalars
             ".nan" or ".NaN" or ".NAN" => double.NaN,
             ".inf" or ".Inf" or ".INF" or "+.inf" or "+.Inf" or "+.INF" => double.PositiveInfinity,
             "-.inf" or "-.Inf" or "-.INF" => double.NegativeInfinity,
-            ['.', ..] => NumberOf(text) ?? text,
-            ['+' or '-' or (>= '0' and <= '9'), ..] => NumberOf(text.Replace("_", "", StringComparison.Ordinal))
+            ['.', ..] => ParseNumber(text) ?? text,
+            ['+' or '-' or (>= '0' and <= '9'), ..] => ParseNumber(text.Replace("_", "", StringComparison.Ordinal))
                 ?? text,
             _ => text,
         };
@@ -41,7 +41,7 @@ internal static partial class YamlScalars
         text is [>= '0' and <= '9', _, _, _, '-', ..]
         && TimeLayouts.Any(layout => TimeReader.Read(layout, text, TimeZoneInfo.Utc, out _) is not null);
 
-    private static object? NumberOf(string text)
+    private static object? ParseNumber(string text)
     {
         if (GoNumber.ParseInteger(text, out var whole) == GoNumberFault.None)
         {

@@ -14,16 +14,16 @@ internal static class Casts
         ((value as GoList)?.Items ?? [value]).OfType<object>().Select(Text);
 
     public static long Integer(object? value) =>
-        PlainOf(value) switch
+        ToPlain(value) switch
         {
-            string text => IntegerOf(text),
+            string text => ParseInteger(text),
             double number => Math.Abs(number) < long.MaxValue ? (long)number : long.MinValue,
             true => 1,
             var other => unchecked((long)(GoValues.ToInteger(other) ?? 0)),
         };
 
     public static double Real(object? value) =>
-        PlainOf(value) switch
+        ToPlain(value) switch
         {
             string text => GoNumber.ParseFloat(text, out var number) == GoNumberFault.None ? number : 0,
             double number => number,
@@ -45,11 +45,11 @@ internal static class Casts
                 var scalar => (scalar.Underlying ?? scalar).Name,
             };
 
-    private static object? PlainOf(object? value) =>
+    private static object? ToPlain(object? value) =>
         value is GoNamed named && named.Type == TimeValues.DurationType ? null : GoValues.ToScalar(value);
 
     /// <summary>Parses a Go integer literal, which may end in a point and zeros. Returns 0 for invalid text.</summary>
-    private static long IntegerOf(string text)
+    private static long ParseInteger(string text)
     {
         var groups = (text.EndsWith('0') && text.TrimEnd('0') is [.. var whole, '.'] ? whole : text).Split('_');
         return

@@ -17,7 +17,7 @@ internal static class MasterPassword
     /// <summary>Derives the password. As in Sprig, an unknown type returns an error message as the result.</summary>
     public static string Derive(uint counter, string type, (string Password, string User, string Site) login)
     {
-        if (FormsOf(type)?.Split(' ') is not { } forms)
+        if (FindForms(type)?.Split(' ') is not { } forms)
         {
             return $"cannot find password template {type}";
         }
@@ -30,23 +30,23 @@ internal static class MasterPassword
             p: 2,
             dkLen: 64
         );
-        var seed = HMACSHA256.HashData(key, (byte[])[.. Scoped(login.Site), .. BytesOf(counter)]);
+        var seed = HMACSHA256.HashData(key, (byte[])[.. Scoped(login.Site), .. EncodeBigEndian(counter)]);
         return string.Concat(
-            forms[seed[0] % forms.Length].Select(CharactersOf).Select((all, at) => all[seed[at + 1] % all.Length])
+            forms[seed[0] % forms.Length].Select(GetCharacters).Select((all, at) => all[seed[at + 1] % all.Length])
         );
     }
 
     private static byte[] Scoped(string name) =>
-        [.. Scope, .. BytesOf((uint)GoString.Length(name)), .. GoString.ToBytes(name)];
+        [.. Scope, .. EncodeBigEndian((uint)GoString.Length(name)), .. GoString.ToBytes(name)];
 
-    private static byte[] BytesOf(uint number)
+    private static byte[] EncodeBigEndian(uint number)
     {
         var bytes = new byte[sizeof(uint)];
         BinaryPrimitives.WriteUInt32BigEndian(bytes, number);
         return bytes;
     }
 
-    private static string? FormsOf(string type) =>
+    private static string? FindForms(string type) =>
         type switch
         {
             "maximum" => "anoxxxxxxxxxxxxxxxxx axxxxxxxxxxxxxxxxxno",
@@ -61,7 +61,7 @@ internal static class MasterPassword
             _ => null,
         };
 
-    private static string CharactersOf(char letterOfForm) =>
+    private static string GetCharacters(char letterOfForm) =>
         letterOfForm switch
         {
             'C' => "BCDFGHJKLMNPQRSTVWXYZ",

@@ -37,7 +37,7 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
         {
             "" or "rsa" => From(RSA.Create(4096)),
             "ecdsa" => From(ECDsa.Create(ECCurve.NamedCurves.nistP256)),
-            "ed25519" => OfEd25519(entropy.NextBytes(Ed25519.SecretKeySize)),
+            "ed25519" => FromEd25519(entropy.NextBytes(Ed25519.SecretKeySize)),
             _ => null,
         };
         return key?.Pem ?? $"Unknown type {type}";
@@ -57,7 +57,7 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
         var (block, bytes) = (text[fields.Location], Convert.FromBase64String(text[fields.Base64Data]));
         if (bytes.Length == Ed25519Prefix.Length + Ed25519.SecretKeySize && bytes.AsSpan().StartsWith(Ed25519Prefix))
         {
-            return OfEd25519(bytes[Ed25519Prefix.Length..]);
+            return FromEd25519(bytes[Ed25519Prefix.Length..]);
         }
 
         if (Imported(RSA.Create(), block) is { } rsa)
@@ -78,7 +78,7 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
     private static PrivateKey From(ECDsa key) =>
         new(key.ExportECPrivateKeyPem(), X509SignatureGenerator.CreateForECDsa(key), key);
 
-    private static PrivateKey OfEd25519(byte[] seed) =>
+    private static PrivateKey FromEd25519(byte[] seed) =>
         new(PemEncoding.WriteString(Pkcs8Label, [.. Ed25519Prefix, .. seed]), new Ed25519Signer(seed), null);
 
     private static T? Imported<T>(T key, string block)

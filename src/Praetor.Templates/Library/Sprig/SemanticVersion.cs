@@ -30,9 +30,9 @@ internal sealed partial record SemanticVersion(
         return parts[4].Value.Split('.').Any(static it => it is ['0', _, ..] && it.All(char.IsAsciiDigit))
             ? throw new TemplateException("Version segment starts with 0")
             : new(
-                NumberOf(parts[1].Value),
-                NumberOf(parts[2].Value),
-                NumberOf(parts[3].Value),
+                ParseNumber(parts[1].Value),
+                ParseNumber(parts[2].Value),
+                ParseNumber(parts[3].Value),
                 parts[4].Value,
                 parts[5].Value
             )
@@ -69,7 +69,7 @@ internal sealed partial record SemanticVersion(
     public override string ToString() =>
         $"{Major}.{Minor}.{Patch}{(Prerelease.Length > 0 ? "-" : "")}{Prerelease}{(Metadata.Length > 0 ? "+" : "")}{Metadata}";
 
-    private static ulong NumberOf(string digits) =>
+    private static ulong ParseNumber(string digits) =>
         GoNumber.ParseUnsigned(digits, 10, out var number) == GoNumberFault.Range
             ? throw new TemplateException(
                 $"Error parsing version segment: {GoNumber.Describe("ParseUint", digits, GoNumberFault.Range)}"

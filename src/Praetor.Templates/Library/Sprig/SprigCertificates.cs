@@ -31,8 +31,8 @@ internal static class SprigCertificates
             [GoType.String, GoType.Int],
             static all => new CertificateParameters(Casts.Text(all[0]), Casts.Integer(all[1]), IsCA: true)
         );
-        Add("genSelfSignedCert", ofLeaf, LeafOf);
-        Add("genSignedCert", [.. ofLeaf, PairType], static all => LeafOf(all) with { Issuer = all[4] as GoStruct });
+        Add("genSelfSignedCert", ofLeaf, ReadLeaf);
+        Add("genSignedCert", [.. ofLeaf, PairType], static all => ReadLeaf(all) with { Issuer = all[4] as GoStruct });
 
         // Each function has a second form, whose last argument is the key.
         void Add(string name, GoType[] parameters, Func<object?[], CertificateParameters> parametersOf) =>
@@ -55,19 +55,19 @@ internal static class SprigCertificates
         return new GoStruct(PairType, [certificatePem, keyPem]);
     }
 
-    private static CertificateParameters LeafOf(object?[] arguments) =>
+    private static CertificateParameters ReadLeaf(object?[] arguments) =>
         new(Casts.Text(arguments[0]), Casts.Integer(arguments[3]), IsCA: false)
         {
-            Addresses = [.. TextsOf(arguments[1], "error parsing ip").Select(AddressOf)],
-            HostNames = [.. TextsOf(arguments[2], "error processing alternate dns name")],
+            Addresses = [.. ReadTexts(arguments[1], "error parsing ip").Select(ParseAddress)],
+            HostNames = [.. ReadTexts(arguments[2], "error processing alternate dns name")],
         };
 
-    private static IEnumerable<string> TextsOf(object? list, string error) =>
+    private static IEnumerable<string> ReadTexts(object? list, string error) =>
         ((list as GoList)?.Items ?? []).Select(it =>
             it as string ?? throw new TemplateException($"{error}: {Casts.Text(it)} is not a string")
         );
 
-    private static IPAddress AddressOf(string text) =>
+    private static IPAddress ParseAddress(string text) =>
         IPText.TryParse(text, out var address) ? address : throw new TemplateException($"error parsing ip: {text}");
 
     private static GoStruct Issue(CertificateParameters parameters, string? keyPem, LibraryInputs inputs)
@@ -92,7 +92,7 @@ internal static class SprigCertificates
             }
 
             using var key = keyPem is null ? PrivateKey.From(RSA.Create(2048)) : PrivateKey.Read(keyPem);
-            var request = RequestOf(parameters, key.Signer.PublicKey);
+            var request = BuildRequest(parameters, key.Signer.PublicKey);
             if (issuer?.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is { } identifier)
             {
                 request.CertificateExtensions.Add(
@@ -117,7 +117,7 @@ internal static class SprigCertificates
         }
     }
 
-    private static CertificateRequest RequestOf(CertificateParameters parameters, PublicKey key)
+    private static CertificateRequest BuildRequest(CertificateParameters parameters, PublicKey key)
     {
         var subject = new X500DistinguishedNameBuilder();
         if (parameters.Name.Length > 0)

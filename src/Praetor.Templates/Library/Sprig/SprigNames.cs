@@ -11,7 +11,7 @@ internal static class SprigNames
 
     /// <summary>Adds the alias <c>mustName</c> for functions that report errors under both names.</summary>
     public static FunctionSet AlsoAsMust(this FunctionSet sprig, params string[] names) =>
-        names.Aggregate(sprig, static (all, name) => all.Alias(name, MustNameOf(name)));
+        names.Aggregate(sprig, static (all, name) => all.Alias(name, ToMustName(name)));
 
     /// <summary>
     /// Registers the function as <c>mustName</c>, and makes the original name return the fallback instead of failing.
@@ -41,7 +41,7 @@ internal static class SprigNames
             );
     }
 
-    private static string MustNameOf(string name) => $"must{char.ToUpperInvariant(name[0])}{name[1..]}";
+    private static string ToMustName(string name) => $"must{char.ToUpperInvariant(name[0])}{name[1..]}";
 
     private static TemplateFunction Get(FunctionSet sprig, string name) =>
         sprig.Find(name) ?? throw new UnreachableException($"The function {name} has not been added.");

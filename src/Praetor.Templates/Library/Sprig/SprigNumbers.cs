@@ -96,7 +96,7 @@ internal static class SprigNumbers
         object? first,
         object?[] others,
         Func<ExactDecimal, ExactDecimal, ExactDecimal> operation
-    ) => others.Prepend(first).Select(Casts.Real).Select(ExactDecimal.Of).Aggregate(operation).ToDouble();
+    ) => others.Prepend(first).Select(Casts.Real).Select(ExactDecimal.FromDouble).Aggregate(operation).ToDouble();
 
     /// <summary>
     /// Rounds a number. The arguments are the value, the number of decimal places, and optionally the threshold for

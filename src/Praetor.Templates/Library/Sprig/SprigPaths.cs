@@ -14,11 +14,11 @@ internal static class SprigPaths
                 "base",
                 static (string path) =>
                     path.Length == 0 ? "."
-                    : LastOf(path.TrimEnd('/')) is { Length: > 0 } name ? name
+                    : GetLastSegment(path.TrimEnd('/')) is { Length: > 0 } name ? name
                     : "/"
             )
-            .Add("dir", static (string path) => Clean(path[..^LastOf(path).Length]))
-            .Add("ext", static (string path) => LastOf(path).Contains('.') ? path[path.LastIndexOf('.')..] : "")
+            .Add("dir", static (string path) => Clean(path[..^GetLastSegment(path).Length]))
+            .Add("ext", static (string path) => GetLastSegment(path).Contains('.') ? path[path.LastIndexOf('.')..] : "")
             .Add<string>("clean", Clean)
             .Add("isAbs", static (string path) => path.StartsWith('/'))
             .Alias("base", "osBase")
@@ -27,7 +27,7 @@ internal static class SprigPaths
             .Alias("clean", "osClean")
             .Alias("isAbs", "osIsAbs");
 
-    private static string LastOf(string path) => path[(path.LastIndexOf('/') + 1)..];
+    private static string GetLastSegment(string path) => path[(path.LastIndexOf('/') + 1)..];
 
     private static string Clean(string path)
     {

@@ -55,13 +55,13 @@ internal static class SprigSecrets
 
     private static string Encrypt(string password, string text, byte[] vector)
     {
-        using var cipher = CipherOf(password);
+        using var cipher = CreateCipher(password);
         return Convert.ToBase64String([.. vector, .. cipher.EncryptCbc(GoString.ToBytes(text), vector)]);
     }
 
     private static string Decrypt(string password, byte[] message)
     {
-        using var cipher = CipherOf(password);
+        using var cipher = CreateCipher(password);
         try
         {
             return message.Length < 2 * BlockSize
@@ -75,7 +75,7 @@ internal static class SprigSecrets
     }
 
     /// <summary>Sprig's key is the password itself, cut or filled with zeros to 32 bytes.</summary>
-    private static Aes CipherOf(string password)
+    private static Aes CreateCipher(string password)
     {
         var key = GoString.ToBytes(password);
         Array.Resize(ref key, 32);

@@ -68,7 +68,7 @@ internal static class SprigStrings
                 static (nint width, string end, string text) =>
                     OnBytes(
                         text,
-                        it => GoStrings.Join(end.Length == 0 ? "\n" : BytesOf(end), Lines(it, width, cutsWords: true))
+                        it => GoStrings.Join(end.Length == 0 ? "\n" : ToByteCharacters(end), Lines(it, width, cutsWords: true))
                     )
             )
             .Add(
@@ -101,10 +101,10 @@ internal static class SprigStrings
             );
 
     /// <summary>Returns a string with one character for each UTF-8 byte, so that indexes count bytes.</summary>
-    private static string BytesOf(string text) => Encoding.Latin1.GetString(GoString.ToBytes(text));
+    private static string ToByteCharacters(string text) => Encoding.Latin1.GetString(GoString.ToBytes(text));
 
     private static string OnBytes(string text, Func<string, string> change) =>
-        GoString.FromBytes(Encoding.Latin1.GetBytes(change(BytesOf(text))));
+        GoString.FromBytes(Encoding.Latin1.GetBytes(change(ToByteCharacters(text))));
 
     private static string Abbreviate(string text, long offset, long width)
     {

@@ -49,7 +49,7 @@ internal static class SprigTimes
             .Alias("mustDateModify", "must_date_modify")
             .Add("ago", (object? time) => Ago(time, Now()))
             .Add<object?>("duration", Duration)
-            .Add("durationRound", (object? value) => InLargestUnit(NanosecondsOf(value, Now)));
+            .Add("durationRound", (object? value) => InLargestUnit(ToNanoseconds(value, Now)));
     }
 
     private static GoNamed Modified(string change, Moment time) =>
@@ -78,7 +78,7 @@ internal static class SprigTimes
         return new GoDuration(unchecked(seconds * Moment.Second)).ToString();
     }
 
-    private static long NanosecondsOf(object? value, Func<Moment> now) =>
+    private static long ToNanoseconds(object? value, Func<Moment> now) =>
         value switch
         {
             string text when GoDuration.TryParse(text, out var duration, out _) => duration.Nanoseconds,

@@ -26,7 +26,7 @@ internal static partial class SprigUrls
     {
         try
         {
-            return new GoMap(GoType.AnyMap, PartsOf(url).Select(static it => ((object)it.Name, (object?)it.Text)));
+            return new GoMap(GoType.AnyMap, SplitParts(url).Select(static it => ((object)it.Name, (object?)it.Text)));
         }
         catch (TemplateException failure)
         {
@@ -34,7 +34,7 @@ internal static partial class SprigUrls
         }
     }
 
-    private static (string Name, string Text)[] PartsOf(string url)
+    private static (string Name, string Text)[] SplitParts(string url)
     {
         var parts = Parts().Match(url).Groups;
         var (scheme, host, path) = (parts["scheme"].Value, parts["host"].Value, parts["path"].Value);
@@ -56,10 +56,10 @@ internal static partial class SprigUrls
             (
                 "hostname",
                 Unescape(
-                    host[..^PortOf(host).Length] is ['[', .. var address, ']'] ? address : host[..^PortOf(host).Length]
+                    host[..^ExtractPort(host).Length] is ['[', .. var address, ']'] ? address : host[..^ExtractPort(host).Length]
                 )
             ),
-            ("userinfo", UserOf(parts["user"].Value)),
+            ("userinfo", NormalizeUser(parts["user"].Value)),
             ("opaque", isOpaque ? path : ""),
             ("path", isOpaque ? "" : Unescape(path)),
             ("query", parts["query"].Value),
@@ -88,7 +88,7 @@ internal static partial class SprigUrls
     }
 
     /// <summary>Returns the port with its leading colon, or an empty string if the host has no port.</summary>
-    private static string PortOf(string host) =>
+    private static string ExtractPort(string host) =>
         host.StartsWith('[') ? host[(host.LastIndexOf(']') + 1)..]
         : host.Contains(':') ? host[host.LastIndexOf(':')..]
         : "";
@@ -100,7 +100,7 @@ internal static partial class SprigUrls
             return "missing ']' in host";
         }
 
-        if (PortOf(host) is [var colon, .. var digits] port && (colon != ':' || !digits.All(char.IsAsciiDigit)))
+        if (ExtractPort(host) is [var colon, .. var digits] port && (colon != ':' || !digits.All(char.IsAsciiDigit)))
         {
             return $"invalid port {GoQuote.Quote(port)} after host";
         }
@@ -118,7 +118,7 @@ internal static partial class SprigUrls
         return null;
     }
 
-    private static string UserOf(string user) =>
+    private static string NormalizeUser(string user) =>
         user.All(static it => char.IsAsciiLetterOrDigit(it) || "-._:~!$&'()*+,;=%@".Contains(it))
             ? string.Join(':', user.Split(':', 2).Select(static it => Escapes.Percent(Unescape(it), InUser)))
             : throw new TemplateException("net/url: invalid userinfo");
@@ -150,7 +150,7 @@ internal static partial class SprigUrls
             );
 
         var scheme = Around("", Part("scheme"), ":");
-        var authority = Around("", UserOf(Part("userinfo")), "@") + Escapes.Percent(Part("host"), InHost);
+        var authority = Around("", NormalizeUser(Part("userinfo")), "@") + Escapes.Percent(Part("host"), InHost);
         var path = Part("path") == "*" ? "*" : Escapes.Percent(Part("path"), InPath);
         var middle =
             Part("opaque").Length > 0 ? Part("opaque")

@@ -21,24 +21,24 @@ internal static partial class VersionRange
             throw new TemplateException($"exceeded maximum length of a constraint ({LengthMax})");
         }
 
-        Bound[][] alternatives = [.. Span().Replace(range, ">= ${low}, <= ${high} ").Split("||").Select(BoundsOf)];
+        Bound[][] alternatives = [.. Span().Replace(range, ">= ${low}, <= ${high} ").Split("||").Select(ParseBounds)];
         var given = SemanticVersion.Read(version);
         return alternatives.Any(bounds => bounds.All(bound => bound.Admits(given)));
     }
 
-    private static Bound[] BoundsOf(string text) =>
+    private static Bound[] ParseBounds(string text) =>
         Bounds().Match(text) is { Success: true, Groups: var parts }
             ?
             [
                 .. parts["sign"]
                     .Captures.Zip(
                         parts["version"].Captures,
-                        static (sign, version) => BoundOf(sign.Value, version.Value)
+                        static (sign, version) => ParseBound(sign.Value, version.Value)
                     ),
             ]
             : throw new TemplateException($"improper constraint: {text}");
 
-    private static Bound BoundOf(string sign, string text)
+    private static Bound ParseBound(string sign, string text)
     {
         var end = text.AsSpan().IndexOfAny('-', '+') is >= 0 and var suffix ? suffix : text.Length;
         string[] numbers =

@@ -53,7 +53,7 @@ internal static class WordCase
         var (isFirst, hasWord, isInCapitals) = (true, false, false);
         foreach (var rune in text.EnumerateRunes())
         {
-            if (KindOf(rune) == Kind.Connector)
+            if (Classify(rune) == Kind.Connector)
             {
                 output.Append((char)rune.Value);
                 isFirst = true;
@@ -82,7 +82,7 @@ internal static class WordCase
     public static string Separated(string text, char connector)
     {
         Rune[] runes = [.. text.EnumerateRunes()];
-        Kind[] kinds = [.. runes.Select(KindOf), Kind.None];
+        Kind[] kinds = [.. runes.Select(Classify), Kind.None];
         var output = new StringBuilder();
         var isInNumberedWord = false;
         for (var at = 0; at < runes.Length; at++)
@@ -118,7 +118,7 @@ internal static class WordCase
             var (before, here) => before != here,
         };
 
-    private static Kind KindOf(Rune rune)
+    private static Kind Classify(Rune rune)
     {
         if (rune.Value is '-' or '_' || Rune.IsWhiteSpace(rune))
         {

@@ -71,7 +71,7 @@ internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZone
         }
     }
 
-    public static string NameOf(int month) => CultureInfo.InvariantCulture.DateTimeFormat.GetMonthName(month);
+    public static string GetMonthName(int month) => CultureInfo.InvariantCulture.DateTimeFormat.GetMonthName(month);
 
     /// <summary>
     /// The time of a date in this zone. A month, day or second outside of its range carries over, as in Go's

@@ -41,7 +41,7 @@ internal static class TimeLayout
         var (year, clock) = time.Civil;
         foreach (var (text, element) in Read(layout))
         {
-            output.AppendBounded(text).Append(TextOf(element, time, year, clock));
+            output.AppendBounded(text).Append(FormatElement(element, time, year, clock));
         }
 
         return output.ToString();
@@ -68,12 +68,12 @@ internal static class TimeLayout
         return null;
     }
 
-    private static string TextOf(string element, Moment time, long year, DateTime clock) =>
+    private static string FormatElement(string element, Moment time, long year, DateTime clock) =>
         element switch
         {
             "" => "",
-            "January" => Moment.NameOf(clock.Month),
-            "Jan" => Moment.NameOf(clock.Month)[..3],
+            "January" => Moment.GetMonthName(clock.Month),
+            "Jan" => Moment.GetMonthName(clock.Month)[..3],
             "Monday" => clock.DayOfWeek.ToString(),
             "Mon" => clock.DayOfWeek.ToString()[..3],
             "2006" => Digits(year, 4),
@@ -91,18 +91,18 @@ internal static class TimeLayout
             "pm" => clock.Hour < 12 ? "am" : "pm",
             "MST" => time.Zone.At(time.Seconds) is ({ Length: > 0 } name, _)
                 ? name
-                : TextOf("-0700", time, year, clock),
-            ['.' or ',', ..] => FractionOf(element, time.Nanoseconds),
-            _ => OffsetOf(element, time.Zone.At(time.Seconds).Offset),
+                : FormatElement("-0700", time, year, clock),
+            ['.' or ',', ..] => FormatFraction(element, time.Nanoseconds),
+            _ => FormatOffset(element, time.Zone.At(time.Seconds).Offset),
         };
 
-    private static string FractionOf(string element, int nanoseconds)
+    private static string FormatFraction(string element, int nanoseconds)
     {
         var text = element[0] + Digits(nanoseconds, 9)[..Math.Min(element.Length - 1, 9)];
         return element[1] == '0' ? text : text.TrimEnd('0').TrimEnd(element[0]);
     }
 
-    private static string OffsetOf(string element, int offset)
+    private static string FormatOffset(string element, int offset)
     {
         var size = Math.Abs(offset);
         int[] parts = [size / 3600, size / 60 % 60, size % 60];

@@ -6,7 +6,7 @@ namespace Praetor.Templates.Library.Times;
 /// <summary>Reads a time by a <see cref="TimeLayout"/>: https://pkg.go.dev/time#ParseInLocation.</summary>
 internal sealed class TimeReader(string text)
 {
-    private static readonly string[] Months = [.. Enumerable.Range(1, 12).Select(Moment.NameOf)];
+    private static readonly string[] Months = [.. Enumerable.Range(1, 12).Select(Moment.GetMonthName)];
     private static readonly string[] Weekdays = Enum.GetNames<DayOfWeek>();
 
     private int _at;

@@ -11,15 +11,15 @@ namespace Praetor.Migration.Findings;
 /// </summary>
 internal static class AclFindings
 {
-    public static IEnumerable<Finding> Of(ClusterInventory cluster, TokenPermissions? permissions) =>
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster, TokenPermissions? permissions) =>
         !cluster.HasAcls
             ? []
             :
             [
-                .. OfOwnToken(permissions?.Own),
-                .. (cluster.Acls?.LegacyTokens ?? []).Select(OfLegacyToken),
-                .. (cluster.Acls?.Policies ?? []).Select(OfPolicy).OfType<Finding>(),
-                .. OfSpellings(cluster),
+                .. CheckOwnToken(permissions?.Own),
+                .. (cluster.Acls?.LegacyTokens ?? []).Select(ReportLegacyToken),
+                .. (cluster.Acls?.Policies ?? []).Select(CheckPolicy).OfType<Finding>(),
+                .. CheckSpellings(cluster),
             ];
 
     /// <summary>
@@ -27,7 +27,7 @@ internal static class AclFindings
     /// indicates it to a client without a token. A list therefore counts as complete only if the token's rules allow
     /// reading all of it.
     /// </summary>
-    private static IEnumerable<Finding> OfOwnToken(Authorizer? own)
+    private static IEnumerable<Finding> CheckOwnToken(Authorizer? own)
     {
         (AclResource Resource, string Area, string Subject, string Rule)[] lists =
         [
@@ -67,16 +67,16 @@ internal static class AclFindings
         }
     }
 
-    private static Finding OfLegacyToken(AclToken token) =>
+    private static Finding ReportLegacyToken(AclToken token) =>
         new(
             Severity.WouldBreak,
             Areas.Acl,
-            TokenPermissions.NameOf(token),
+            TokenPermissions.DescribeToken(token),
             "This is a legacy token. Praetor does not keep the rules of a legacy token, so the token would lose its permissions.",
             "Create a policy with the same rules, and run `consul acl token update -id ID -policy-name NAME -upgrade-legacy`."
         );
 
-    private static Finding? OfPolicy(AclPolicy policy)
+    private static Finding? CheckPolicy(AclPolicy policy)
     {
         var subject = $"policy {GoQuote.Quote(policy.Name)}";
         if (!PolicyParser.TryParse(policy.Rules, out _, out var error))
@@ -101,7 +101,7 @@ internal static class AclFindings
             : null;
     }
 
-    private static IEnumerable<Finding> OfSpellings(ClusterInventory cluster) =>
+    private static IEnumerable<Finding> CheckSpellings(ClusterInventory cluster) =>
         from spellings in cluster
             .Services.Select(static it => it.Service)
             .Concat(

@@ -10,10 +10,10 @@ namespace Praetor.Migration.Findings;
 /// <summary>Finds the auth methods and binding rules with which a login would fail or get other permissions.</summary>
 internal static class AuthMethodFindings
 {
-    public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
-        [.. cluster.AuthMethods.Select(OfMethod).OfType<Finding>(), .. OfSelectors(cluster)];
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster) =>
+        [.. cluster.AuthMethods.Select(CheckMethod).OfType<Finding>(), .. CheckSelectors(cluster)];
 
-    private static Finding? OfMethod(AclAuthMethod method)
+    private static Finding? CheckMethod(AclAuthMethod method)
     {
         var subject = $"auth method {GoQuote.Quote(method.Name)}";
         var config = UntypedValue.ToObject(method.Config ?? WireMap<object?>.Empty);
@@ -38,11 +38,11 @@ internal static class AuthMethodFindings
     }
 
     private static bool NeedsUnsupportedKey(JwtConfig config) =>
-        (config.JwtValidationPubKeys ?? []).Any(static it => VerificationKey.OfPem(it) is null)
+        (config.JwtValidationPubKeys ?? []).Any(static it => VerificationKey.FromPem(it) is null)
         || (config.JwtSupportedAlgs ?? []).Contains("EdDSA");
 
     /// <summary>A Kubernetes login always has all of its fields, so its selectors behave as in Consul.</summary>
-    private static IEnumerable<Finding> OfSelectors(ClusterInventory cluster) =>
+    private static IEnumerable<Finding> CheckSelectors(ClusterInventory cluster) =>
         from rule in cluster.BindingRules
         join method in cluster.AuthMethods on rule.AuthMethod equals method.Name
         where method.Type != "kubernetes"

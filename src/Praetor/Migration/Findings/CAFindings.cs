@@ -14,7 +14,7 @@ internal static class CAFindings
     private const string NoCertificates = "A Praetor leader would sign no certificates";
 
     /// <param name="local">The configuration of the agent on this host; null if it is not known.</param>
-    public static IEnumerable<Finding> Of(CAConfiguration? stored, AgentConfig? local)
+    public static IEnumerable<Finding> Examine(CAConfiguration? stored, AgentConfig? local)
     {
         if (stored is null)
         {
@@ -37,11 +37,11 @@ internal static class CAFindings
         }
 
         return stored.Provider == ProviderSettings.Vault
-            ? OfVault(subject, VaultSettings.Parse(stored).Value, local)
+            ? CheckVault(subject, VaultSettings.Parse(stored).Value, local)
             : [];
     }
 
-    private static IEnumerable<Finding> OfVault(string subject, VaultConfig vault, AgentConfig? local)
+    private static IEnumerable<Finding> CheckVault(string subject, VaultConfig vault, AgentConfig? local)
     {
         yield return new(
             Severity.BehavesDifferently,

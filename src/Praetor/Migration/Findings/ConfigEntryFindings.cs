@@ -15,14 +15,14 @@ namespace Praetor.Migration.Findings;
 /// </summary>
 internal static class ConfigEntryFindings
 {
-    public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster) =>
         [
-            .. cluster.UndecodableEntries.Select(static it => Rejected(SubjectOf(it.Kind, it.Name), it.Fault)),
-            .. cluster.Entries.SelectMany(it => OfEntry(it, cluster.HasAcls)),
+            .. cluster.UndecodableEntries.Select(static it => Rejected(FormatSubject(it.Kind, it.Name), it.Fault)),
+            .. cluster.Entries.SelectMany(it => CheckEntry(it, cluster.HasAcls)),
         ];
 
     /// <summary>The extensions that would fail when Praetor builds the configuration of a proxy.</summary>
-    public static IEnumerable<Finding> OfExtensions(
+    public static IEnumerable<Finding> CheckExtensions(
         string area,
         string subject,
         IReadOnlyList<EnvoyExtension>? extensions
@@ -44,12 +44,12 @@ internal static class ConfigEntryFindings
         }
     }
 
-    private static string SubjectOf(string kind, string name) => $"{kind} {GoQuote.Quote(name)}";
+    private static string FormatSubject(string kind, string name) => $"{kind} {GoQuote.Quote(name)}";
 
-    private static List<Finding> OfEntry(ConfigEntry entry, bool hasAcls)
+    private static List<Finding> CheckEntry(ConfigEntry entry, bool hasAcls)
     {
-        var subject = SubjectOf(entry.Kind, entry.Name);
-        var findings = OfExtensions(Areas.ConfigEntries, subject, ExtensionsOf(entry)).ToList();
+        var subject = FormatSubject(entry.Kind, entry.Name);
+        var findings = CheckExtensions(Areas.ConfigEntries, subject, ListExtensions(entry)).ToList();
         var kind = ConfigEntryKinds.Get(entry.Kind);
         // Skip the validation if an extension has a finding, because it would report the same error again.
         if (findings.Count == 0 && kind.Validate(kind.Normalize(entry)) is { } fault)
@@ -74,21 +74,21 @@ internal static class ConfigEntryFindings
             );
         }
 
-        findings.AddRange(OfHeaders(subject, entry));
+        findings.AddRange(CheckHeaders(subject, entry));
         if (entry.Kind == ConfigEntryKinds.IngressGateway)
         {
-            findings.AddRange(OfHosts(subject, entry.As<IngressGateway>()));
+            findings.AddRange(CheckHosts(subject, entry.As<IngressGateway>()));
         }
 
         if (entry.Kind == ConfigEntryKinds.ApiGateway)
         {
-            findings.AddRange(OfListeners(subject, entry.As<ApiGateway>()));
+            findings.AddRange(CheckListeners(subject, entry.As<ApiGateway>()));
         }
 
         return findings;
     }
 
-    private static IReadOnlyList<EnvoyExtension>? ExtensionsOf(ConfigEntry entry) =>
+    private static IReadOnlyList<EnvoyExtension>? ListExtensions(ConfigEntry entry) =>
         entry.Kind switch
         {
             ConfigEntryKinds.ServiceDefaults => entry.As<ServiceDefaults>().EnvoyExtensions,
@@ -106,8 +106,8 @@ internal static class ConfigEntryFindings
         );
 
     /// <summary>Names only the header, because its value can be a credential.</summary>
-    private static IEnumerable<Finding> OfHeaders(string subject, ConfigEntry entry) =>
-        from changes in HeaderChangesOf(entry).OfType<HeaderChanges>()
+    private static IEnumerable<Finding> CheckHeaders(string subject, ConfigEntry entry) =>
+        from changes in ListHeaderChanges(entry).OfType<HeaderChanges>()
         from headers in new[] { changes.Add, changes.Set }.OfType<IReadOnlyDictionary<string, string>>()
         from header in headers
         where !EnvoyFormats.DescribesOnlyTraffic(header.Value)
@@ -119,7 +119,7 @@ internal static class ConfigEntryFindings
             "Write the value itself into the config entry, or set the header in the application."
         );
 
-    private static IEnumerable<HeaderChanges?> HeaderChangesOf(ConfigEntry entry) =>
+    private static IEnumerable<HeaderChanges?> ListHeaderChanges(ConfigEntry entry) =>
         entry.Kind switch
         {
             ConfigEntryKinds.ServiceRouter => (entry.As<ServiceRouter>().Routes ?? []).SelectMany(static it =>
@@ -128,20 +128,20 @@ internal static class ConfigEntryFindings
             ConfigEntryKinds.ServiceSplitter => (entry.As<ServiceSplitter>().Splits ?? []).SelectMany(static it =>
                 new[] { it.RequestHeaders, it.ResponseHeaders }
             ),
-            ConfigEntryKinds.IngressGateway => ServicesOf(entry.As<IngressGateway>())
+            ConfigEntryKinds.IngressGateway => ListServices(entry.As<IngressGateway>())
                 .SelectMany(static it => new[] { it.RequestHeaders, it.ResponseHeaders }),
-            ConfigEntryKinds.HttpRoute => (entry.As<HttpRoute>().Rules ?? []).SelectMany(HeaderChangesOf),
+            ConfigEntryKinds.HttpRoute => (entry.As<HttpRoute>().Rules ?? []).SelectMany(ListHeaderChanges),
             _ => [],
         };
 
-    private static IEnumerable<HeaderChanges> HeaderChangesOf(HttpRouteRule rule) =>
+    private static IEnumerable<HeaderChanges> ListHeaderChanges(HttpRouteRule rule) =>
         (rule.Services ?? [])
             .SelectMany(static it => new[] { it.Filters.Headers, it.ResponseFilters.Headers })
             .Concat([rule.Filters.Headers, rule.ResponseFilters.Headers])
             .SelectMany(static it => it ?? [])
             .Select(static it => new HeaderChanges { Add = it.Add, Set = it.Set });
 
-    private static IEnumerable<Finding> OfListeners(string subject, ApiGateway gateway) =>
+    private static IEnumerable<Finding> CheckListeners(string subject, ApiGateway gateway) =>
         from listener in gateway.Listeners ?? []
         where listener.Tls.RestrictsHandshake()
         select new Finding(
@@ -152,11 +152,11 @@ internal static class ConfigEntryFindings
             "Make sure that all clients support these settings, or remove the settings."
         );
 
-    private static IEnumerable<IngressService> ServicesOf(IngressGateway gateway) =>
+    private static IEnumerable<IngressService> ListServices(IngressGateway gateway) =>
         (gateway.Listeners ?? []).SelectMany(static it => it.Services ?? []);
 
     /// <summary>All listeners with TLS share one leaf certificate, which has the hosts of every listener.</summary>
-    private static IEnumerable<Finding> OfHosts(string subject, IngressGateway gateway)
+    private static IEnumerable<Finding> CheckHosts(string subject, IngressGateway gateway)
     {
         if (!gateway.Tls.Enabled && !(gateway.Listeners ?? []).Any(static it => it.Tls is { Enabled: true }))
         {
@@ -167,8 +167,8 @@ internal static class ConfigEntryFindings
         // matter.
         var rules = new LeafRules(TrustDomain: "cluster.consul", Datacenter: "dc1", Domain: "consul");
         var identity = new ServiceSpiffeId(rules.TrustDomain, rules.Datacenter, gateway.Name);
-        return from host in ServicesOf(gateway).SelectMany(static it => it.Hosts ?? [])
-            let error = rules.NamesOf(identity, new SubjectNames { Dns = [host.Split(':')[0]] }).Error
+        return from host in ListServices(gateway).SelectMany(static it => it.Hosts ?? [])
+            let error = rules.ValidateNames(identity, new SubjectNames { Dns = [host.Split(':')[0]] }).Error
             where error is not null
             select new Finding(
                 Severity.WouldBreak,

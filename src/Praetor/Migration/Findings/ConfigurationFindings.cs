@@ -11,7 +11,7 @@ internal static partial class ConfigurationFindings
 {
     private const string Provider = "provider=";
 
-    public static IEnumerable<Finding> Of(
+    public static IEnumerable<Finding> Examine(
         AgentInventory? agent,
         LocalInventory? local,
         Func<string, string?> faultOfJoin
@@ -32,12 +32,12 @@ internal static partial class ConfigurationFindings
         );
         return
         [
-            .. OfJoinEntries($"retry_join of agent {GoQuote.Quote(agent?.Name ?? "")}", running, faultOfJoin),
-            .. local is null ? [] : OfFiles(local, faultOfJoin),
+            .. CheckJoinEntries($"retry_join of agent {GoQuote.Quote(agent?.Name ?? "")}", running, faultOfJoin),
+            .. local is null ? [] : CheckFiles(local, faultOfJoin),
         ];
     }
 
-    private static IEnumerable<Finding> OfFiles(LocalInventory local, Func<string, string?> faultOfJoin)
+    private static IEnumerable<Finding> CheckFiles(LocalInventory local, Func<string, string?> faultOfJoin)
     {
         string GetSubject(string source) => $"configuration in {(source.Length > 0 ? source : local.Paths)}";
 
@@ -54,10 +54,10 @@ internal static partial class ConfigurationFindings
 
         return
         [
-            .. OfTlsFiles(GetSubject(""), local.TlsFault),
-            .. OfJoinEntries(GetSubject(config.GetSource("retry_join")), config.Join.RetryJoin, faultOfJoin),
-            .. OfJoinEntries(GetSubject(config.GetSource("retry_join_wan")), config.Join.RetryJoinWan, faultOfJoin),
-            .. OfJoinEntries(
+            .. CheckTlsFiles(GetSubject(""), local.TlsFault),
+            .. CheckJoinEntries(GetSubject(config.GetSource("retry_join")), config.Join.RetryJoin, faultOfJoin),
+            .. CheckJoinEntries(GetSubject(config.GetSource("retry_join_wan")), config.Join.RetryJoinWan, faultOfJoin),
+            .. CheckJoinEntries(
                 GetSubject(config.GetSource("primary_gateways")),
                 config.Join.PrimaryGateways,
                 faultOfJoin
@@ -74,7 +74,7 @@ internal static partial class ConfigurationFindings
         ];
     }
 
-    private static IEnumerable<Finding> OfTlsFiles(string subject, string? fault) =>
+    private static IEnumerable<Finding> CheckTlsFiles(string subject, string? fault) =>
         fault is null
             ? []
             :
@@ -89,7 +89,7 @@ internal static partial class ConfigurationFindings
             ];
 
     /// <summary>The finding does not quote the entry, which can contain the credentials for the cloud.</summary>
-    private static IEnumerable<Finding> OfJoinEntries(
+    private static IEnumerable<Finding> CheckJoinEntries(
         string subject,
         IEnumerable<string> entries,
         Func<string, string?> faultOfJoin

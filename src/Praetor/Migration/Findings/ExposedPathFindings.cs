@@ -14,13 +14,13 @@ namespace Praetor.Migration.Findings;
 internal static class ExposedPathFindings
 {
     /// <param name="agent">The ports that all agents are assumed to have.</param>
-    public static IEnumerable<Finding> Of(ClusterInventory cluster, PortsConfig agent)
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster, PortsConfig agent)
     {
         var entries = cluster.IndexEntries();
         return from node in cluster.Nodes
             from service in node.Services
             where service.Kind == ServiceKinds.ConnectProxy
-            from path in CentralPathsOf(service.Proxy, entries)
+            from path in FindCentralPaths(service.Proxy, entries)
             where NeighbourPorts.From(service, node.Services, exposedChecks: [], agent).Blocks(path, service.Proxy)
             select new Finding(
                 Severity.WouldBreak,
@@ -35,14 +35,14 @@ internal static class ExposedPathFindings
     /// Returns the proxy's exposed paths if they equal the paths in its config entries. The catalog has only the merged
     /// registration, so it does not show where a path came from.
     /// </summary>
-    private static IReadOnlyList<ExposePath> CentralPathsOf(ConnectProxyConfig proxy, EntrySet entries)
+    private static IReadOnlyList<ExposePath> FindCentralPaths(ConnectProxyConfig proxy, EntrySet entries)
     {
         var paths = proxy.Expose.Paths ?? [];
         var central = entries.FindDefaults(proxy.DestinationServiceName)?.Expose.Paths is { Count: > 0 } own
             ? own
             : entries.Proxies.Expose.Paths ?? [];
-        return paths.Select(KeyOf).SequenceEqual(central.Select(KeyOf)) ? paths : [];
+        return paths.Select(ToKey).SequenceEqual(central.Select(ToKey)) ? paths : [];
 
-        static (string, int, int) KeyOf(ExposePath path) => (path.Path, path.ListenerPort, path.LocalPathPort);
+        static (string, int, int) ToKey(ExposePath path) => (path.Path, path.ListenerPort, path.LocalPathPort);
     }
 }

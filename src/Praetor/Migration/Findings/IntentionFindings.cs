@@ -10,7 +10,7 @@ namespace Praetor.Migration.Findings;
 /// </summary>
 internal static class IntentionFindings
 {
-    public static IEnumerable<Finding> Of(ClusterInventory cluster)
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster)
     {
         // If the default policy is unknown, skip the findings that depend on it. A separate finding reports that the
         // agent's settings could not be read.
@@ -24,14 +24,14 @@ internal static class IntentionFindings
         [
             .. allowsByDefault is { } allows && !queriesAgent
                 ? IgnoredPrecedences(cluster.Intentions, allows)
-                    .Select(static it => OfIgnoredPrecedence(it.Exception, it.Deciding))
+                    .Select(static it => ReportIgnoredPrecedence(it.Exception, it.Deciding))
                 : [],
-            .. OfJwts(cluster, allowsByDefault == true),
-            .. OfPaths(cluster.Intentions),
+            .. CheckJwts(cluster, allowsByDefault == true),
+            .. CheckPaths(cluster.Intentions),
         ];
     }
 
-    private static Finding OfIgnoredPrecedence(Intention exception, Intention deciding)
+    private static Finding ReportIgnoredPrecedence(Intention exception, Intention deciding)
     {
         var inConsul = exception.Action == "allow" ? "allows" : "denies";
         var inPraetor = deciding.Permissions is { Count: > 0 } ? "apply HTTP permissions to" : deciding.Action;
@@ -44,7 +44,7 @@ internal static class IntentionFindings
         );
     }
 
-    private static IEnumerable<Finding> OfJwts(ClusterInventory cluster, bool allowsByDefault)
+    private static IEnumerable<Finding> CheckJwts(ClusterInventory cluster, bool allowsByDefault)
     {
         var entries = cluster.IndexEntries();
         foreach (var intention in cluster.Intentions.Where(RequiresJwt))
@@ -73,7 +73,7 @@ internal static class IntentionFindings
         }
     }
 
-    private static IEnumerable<Finding> OfPaths(IReadOnlyList<Intention> intentions) =>
+    private static IEnumerable<Finding> CheckPaths(IReadOnlyList<Intention> intentions) =>
         from intention in intentions
         where MatchesPaths(intention)
         select new Finding(

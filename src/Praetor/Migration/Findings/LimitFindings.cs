@@ -11,20 +11,20 @@ internal static class LimitFindings
     // Enough to recognize a name that is too long to print.
     private const int PrintedLengthMax = 80;
 
-    public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster) =>
         [
-            .. cluster.Nodes.SelectMany(OfNames),
-            .. cluster.Nodes.SelectMany(OfPorts),
-            .. OfChains(cluster),
-            .. OfQueries(cluster),
+            .. cluster.Nodes.SelectMany(CheckNames),
+            .. cluster.Nodes.SelectMany(CheckPorts),
+            .. CheckChains(cluster),
+            .. CheckQueries(cluster),
         ];
 
-    private static IEnumerable<Finding> OfNames(NodeInventory node)
+    private static IEnumerable<Finding> CheckNames(NodeInventory node)
     {
         IEnumerable<(string Subject, string? Fault)> names =
         [
             ($"node {Quote(node.Name)}", NameLength.Validate(("Node name", node.Name))),
-            .. node.Services.Select(it => (SubjectOf(it, node), CatalogSizes.ValidateNames(it))),
+            .. node.Services.Select(it => (FormatSubject(it, node), CatalogSizes.ValidateNames(it))),
             .. node.CheckIds.Select(id =>
                 ($"check {Quote(id)} on node {Quote(node.Name)}", NameLength.Validate(("Check ID", id)))
             ),
@@ -41,18 +41,18 @@ internal static class LimitFindings
     }
 
     /// <summary>Finds ports that overflow 32 bits. The inventory has clamped them, as a server would.</summary>
-    private static IEnumerable<Finding> OfPorts(NodeInventory node) =>
+    private static IEnumerable<Finding> CheckPorts(NodeInventory node) =>
         from service in node.Services
         where service.Port is int.MaxValue or int.MinValue
         select new Finding(
             Severity.WouldBreak,
             Areas.Catalog,
-            SubjectOf(service, node),
+            FormatSubject(service, node),
             "The port does not fit into 32 bits, so Praetor would store another number.",
             "Register the service with a port from 0 to 65535."
         );
 
-    private static IEnumerable<Finding> OfChains(ClusterInventory cluster) =>
+    private static IEnumerable<Finding> CheckChains(ClusterInventory cluster) =>
         from chain in EntryChecks.OversizedChains(cluster.IndexEntries())
         select new Finding(
             Severity.WouldBreak,
@@ -62,7 +62,7 @@ internal static class LimitFindings
             "Use fewer routes or fewer nested splitters."
         );
 
-    private static IEnumerable<Finding> OfQueries(ClusterInventory cluster)
+    private static IEnumerable<Finding> CheckQueries(ClusterInventory cluster)
     {
         foreach (var query in cluster.QueryTemplates)
         {
@@ -79,7 +79,7 @@ internal static class LimitFindings
         }
     }
 
-    private static string SubjectOf(NodeService service, NodeInventory node) =>
+    private static string FormatSubject(NodeService service, NodeInventory node) =>
         $"service {Quote(service.ID)} on node {Quote(node.Name)}";
 
     private static string Quote(string name)

@@ -13,22 +13,22 @@ internal static class MigrationCheck
     /// <param name="faultOfJoin">
     /// Says why Praetor does not support an entry of <c>retry_join</c> that names a provider.
     /// </param>
-    public static List<Finding> Of(ClusterInventory cluster, LocalInventory? local, Func<string, string?> faultOfJoin)
+    public static List<Finding> Run(ClusterInventory cluster, LocalInventory? local, Func<string, string?> faultOfJoin)
     {
-        var permissions = TokenPermissions.Of(cluster);
+        var permissions = TokenPermissions.FromInventory(cluster);
         IEnumerable<Finding> findings =
         [
             .. cluster.Unread,
-            .. VersionFindings.Of(cluster),
-            .. AclFindings.Of(cluster, permissions),
-            .. AuthMethodFindings.Of(cluster),
-            .. RegistrationFindings.Of(cluster, permissions),
-            .. ConfigEntryFindings.Of(cluster),
-            .. ExposedPathFindings.Of(cluster, local?.Outcome.Config?.Ports ?? PortsConfig.Default),
-            .. LimitFindings.Of(cluster),
-            .. IntentionFindings.Of(cluster),
-            .. CAFindings.Of(cluster.CA, local?.Outcome.Config),
-            .. ConfigurationFindings.Of(cluster.Agent, local, faultOfJoin),
+            .. VersionFindings.Examine(cluster),
+            .. AclFindings.Examine(cluster, permissions),
+            .. AuthMethodFindings.Examine(cluster),
+            .. RegistrationFindings.Examine(cluster, permissions),
+            .. ConfigEntryFindings.Examine(cluster),
+            .. ExposedPathFindings.Examine(cluster, local?.Outcome.Config?.Ports ?? PortsConfig.Default),
+            .. LimitFindings.Examine(cluster),
+            .. IntentionFindings.Examine(cluster),
+            .. CAFindings.Examine(cluster.CA, local?.Outcome.Config),
+            .. ConfigurationFindings.Examine(cluster.Agent, local, faultOfJoin),
         ];
         return [.. findings.Distinct().OrderBy(static it => it.Severity)];
     }

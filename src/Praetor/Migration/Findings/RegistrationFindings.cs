@@ -23,12 +23,12 @@ internal static class RegistrationFindings
 
     private const string Disappears = "The service would disappear from the catalog at the next restart of its agent.";
 
-    public static IEnumerable<Finding> Of(ClusterInventory cluster, TokenPermissions? permissions)
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster, TokenPermissions? permissions)
     {
         var entries = cluster.IndexEntries();
         var proxies = cluster.Services.Where(static it => it.Kind != ServiceKinds.Typical).ToList();
         var extensions = proxies.SelectMany(static it =>
-            ConfigEntryFindings.OfExtensions(Areas.Catalog, SubjectOf(it), it.Proxy.EnvoyExtensions)
+            ConfigEntryFindings.CheckExtensions(Areas.Catalog, FormatSubject(it), it.Proxy.EnvoyExtensions)
         );
         if (!cluster.HasAcls)
         {
@@ -36,24 +36,24 @@ internal static class RegistrationFindings
         }
 
         return proxies
-            .Select(it => new Registration(it, OwnCodeOf(it, entries)))
+            .Select(it => new Registration(it, ListOwnCode(it, entries)))
             .DistinctBy(static it =>
                 (it.Service.Kind, it.Service.Service, it.Service.Proxy.DestinationServiceName, it.Code)
             )
             .Where(static it => !it.IsAllowedByPraetor(LeastPermissionsFor(it)))
-            .Select(it => FindingOf(it, permissions))
+            .Select(it => CheckRegistration(it, permissions))
             .OfType<Finding>()
             .Concat(extensions);
     }
 
-    private static string SubjectOf(NodeService service) => $"{service.Kind} {GoQuote.Quote(service.Service)}";
+    private static string FormatSubject(NodeService service) => $"{service.Kind} {GoQuote.Quote(service.Service)}";
 
     /// <summary>
     /// The keys of the settings that need <c>mesh:write</c>. An agent merges config entries into a proxy before it
     /// writes the proxy to the catalog, and those settings need no permission. The values are left out, because they
     /// can contain secrets.
     /// </summary>
-    private static string OwnCodeOf(NodeService service, EntrySet entries)
+    private static string ListOwnCode(NodeService service, EntrySet entries)
     {
         var code = ProxyCode.In(service.Proxy).ToList();
         if (code.Count == 0)
@@ -96,10 +96,10 @@ internal static class RegistrationFindings
             : Authorizer.DenyAll;
     }
 
-    private static Finding? FindingOf(Registration registration, TokenPermissions? permissions)
+    private static Finding? CheckRegistration(Registration registration, TokenPermissions? permissions)
     {
-        var subject = SubjectOf(registration.Service);
-        var (need, remedy) = NeedOf(registration);
+        var subject = FormatSubject(registration.Service);
+        var (need, remedy) = DescribeNeed(registration);
         if (permissions is null)
         {
             return new(
@@ -125,7 +125,7 @@ internal static class RegistrationFindings
         return new(
             isUnlikely ? Severity.BehavesDifferently : Severity.WouldBreak,
             Areas.Catalog,
-            $"{subject}, if it is registered with {NamesOf(denied)}",
+            $"{subject}, if it is registered with {FormatNames(denied)}",
             isUnlikely
                 ? $"{need} The service has a token with this permission, but other tokens could no longer register it."
                 : $"{need} {Disappears}",
@@ -133,7 +133,7 @@ internal static class RegistrationFindings
         );
     }
 
-    private static (string Need, string Remedy) NeedOf(Registration registration)
+    private static (string Need, string Remedy) DescribeNeed(Registration registration)
     {
         const string Grant = "Add `mesh = \"write\"` to a policy of the token that registers the service.";
         return registration switch
@@ -156,18 +156,18 @@ internal static class RegistrationFindings
     private static bool WritesAllServices(Authorizer authorizer) =>
         authorizer.AllowsPrefix(AclResource.Service, AclAccess.Write, []);
 
-    private static string NamesOf(List<Authorizer> tokens)
+    private static string FormatNames(List<Authorizer> tokens)
     {
         var names = string.Join(
             " or ",
-            tokens.Take(NamedTokensMax).Select(static it => it.Token).OfType<AclToken>().Select(TokenPermissions.NameOf)
+            tokens.Take(NamedTokensMax).Select(static it => it.Token).OfType<AclToken>().Select(TokenPermissions.DescribeToken)
         );
         return tokens.Count > NamedTokensMax
             ? string.Create(CultureInfo.InvariantCulture, $"{names} or {tokens.Count - NamedTokensMax} more")
             : names;
     }
 
-    /// <param name="Code">The setting names from <see cref="OwnCodeOf"/>, or an empty string.</param>
+    /// <param name="Code">The setting names from <see cref="ListOwnCode"/>, or an empty string.</param>
     private sealed record Registration(NodeService Service, string Code)
     {
         /// <summary>The names on which Consul 1.16 requires <c>service:write</c>.</summary>

@@ -22,8 +22,8 @@ internal sealed class TokenPermissions
         _roles = acls.Roles.ToLookup(static it => it.ID, StringComparer.Ordinal);
         _policies = acls.Policies.ToLookup(static it => it.ID, StringComparer.Ordinal);
         _datacenter = datacenter;
-        Own = PermissionsOf(acls.Own);
-        All = [.. acls.Tokens.Select(PermissionsOf)];
+        Own = BuildPermissions(acls.Own);
+        All = [.. acls.Tokens.Select(BuildPermissions)];
     }
 
     /// <summary>The permissions of the token with which the command runs.</summary>
@@ -35,7 +35,7 @@ internal sealed class TokenPermissions
     /// Null if the ACL objects could not be read. An unknown default policy counts as <c>deny</c>, so that no finding
     /// is missed.
     /// </summary>
-    public static TokenPermissions? Of(ClusterInventory cluster) =>
+    public static TokenPermissions? FromInventory(ClusterInventory cluster) =>
         cluster.Acls is { } acls
             ? new TokenPermissions(
                 acls,
@@ -45,7 +45,7 @@ internal sealed class TokenPermissions
             : null;
 
     /// <summary>Names a token by its accessor ID and its description.</summary>
-    public static string NameOf(AclToken token) =>
+    public static string DescribeToken(AclToken token) =>
         string.Join(
             ' ',
             new[]
@@ -56,7 +56,7 @@ internal sealed class TokenPermissions
             }.Where(static it => it.Length > 0)
         );
 
-    private Authorizer PermissionsOf(AclToken token)
+    private Authorizer BuildPermissions(AclToken token)
     {
         var (sources, _) = RuleSource.From(
             token,

@@ -16,12 +16,12 @@ internal static class VersionFindings
     private static readonly Version Implemented = new(1, 16);
     private static readonly Version Newer = new(1, 17);
 
-    public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
-        cluster.Members.Where(static it => !MemberVersion.IsPraetor(it.Tags)).Select(FindingOf).OfType<Finding>();
+    public static IEnumerable<Finding> Examine(ClusterInventory cluster) =>
+        cluster.Members.Where(static it => !MemberVersion.IsPraetor(it.Tags)).Select(CheckMember).OfType<Finding>();
 
-    private static Finding? FindingOf(Member member)
+    private static Finding? CheckMember(Member member)
     {
-        var text = MemberVersion.TextOf(member.Tags);
+        var text = MemberVersion.ReadText(member.Tags);
         var subject = $"{(member.IsServer ? "server" : "client agent")} {GoQuote.Quote(member.Name)}";
         Finding Found(Severity severity, string problem, string remedy) =>
             new(severity, Areas.Version, subject, problem, remedy);

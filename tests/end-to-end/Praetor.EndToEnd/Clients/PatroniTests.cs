@@ -41,11 +41,11 @@ public sealed class PatroniTests
         var responses = await Eventually.HoldsAsync(
             "the wanted member leads",
             () => Dig.ShortAsync(agent.DnsPort, "primary.orders.service.consul", "SRV"),
-            responses => responses is [var only] && isWanted(PortOf(only))
+            responses => responses is [var only] && isWanted(ParsePort(only))
         );
-        return PortOf(responses[0]);
+        return ParsePort(responses[0]);
 
-        static int PortOf(string srv) => int.Parse(srv.Split(' ')[2], CultureInfo.InvariantCulture);
+        static int ParsePort(string srv) => int.Parse(srv.Split(' ')[2], CultureInfo.InvariantCulture);
     }
 
     private static Task HasOrdersAsync(PatroniMember member, string rows) =>

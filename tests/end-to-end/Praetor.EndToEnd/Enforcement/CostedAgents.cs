@@ -76,7 +76,7 @@ public sealed class CostedAgents : IAsyncLifetime
     }
 
     /// <summary>What the server and the client agent have spent since they started.</summary>
-    internal Task<Usage[]> UsageAsync() => Task.WhenAll(Both.Select(UsageOfAsync));
+    internal Task<Usage[]> UsageAsync() => Task.WhenAll(Both.Select(ReadUsageAsync));
 
     /// <summary>The blocking queries and subscriptions at the server.</summary>
     internal async Task<long> WaitingAsync() =>
@@ -106,7 +106,7 @@ public sealed class CostedAgents : IAsyncLifetime
         return agent;
     }
 
-    private static async Task<Usage> UsageOfAsync(AgentProcess agent)
+    private static async Task<Usage> ReadUsageAsync(AgentProcess agent)
     {
         using var process = Process.GetProcessById(agent.Process.Id);
         return new Usage(

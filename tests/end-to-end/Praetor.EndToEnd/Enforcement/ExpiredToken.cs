@@ -23,19 +23,19 @@ internal static class ExpiredToken
         var path = $"/v1/snapshot?token={TokenRequests.Management}";
         var files = Unpack(await server.Http.GetByteArrayAsync(path));
         var state = files["state.bin"];
-        var hash = HashOf(state);
-        SecondsOf(end.AddDays(-1)).CopyTo(state, state.AsSpan().IndexOf(SecondsOf(end)));
-        HashOf(state).CopyTo(files["SHA256SUMS"], files["SHA256SUMS"].AsSpan().IndexOf(hash));
+        var hash = ComputeHash(state);
+        EncodeSeconds(end.AddDays(-1)).CopyTo(state, state.AsSpan().IndexOf(EncodeSeconds(end)));
+        ComputeHash(state).CopyTo(files["SHA256SUMS"], files["SHA256SUMS"].AsSpan().IndexOf(hash));
         using var restored = await server.Http.PutAsync(path, new ByteArrayContent(Pack(files)));
         restored.EnsureSuccessStatusCode();
         return token["SecretID"];
     }
 
-    private static byte[] HashOf(byte[] file) =>
+    private static byte[] ComputeHash(byte[] file) =>
         Encoding.ASCII.GetBytes(Convert.ToHexStringLower(SHA256.HashData(file)));
 
     /// <summary>As in Go's binary form of a time: seconds since the year 1.</summary>
-    private static byte[] SecondsOf(DateTime time)
+    private static byte[] EncodeSeconds(DateTime time)
     {
         var bytes = new byte[8];
         BinaryPrimitives.WriteInt64BigEndian(bytes, time.Ticks / TimeSpan.TicksPerSecond);

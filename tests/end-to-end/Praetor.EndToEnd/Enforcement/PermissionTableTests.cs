@@ -51,14 +51,14 @@ public sealed partial class PermissionTableTests(GuardedCluster cluster)
         var covered = PermissionRow
             .All.Where(static row => row.IsHttp)
             .Select(static row => row.Call.Split(' ', '?'))
-            .Select(it => $"{it[0]} {RouteOf(it[1])}");
+            .Select(it => $"{it[0]} {FindRoute(it[1])}");
 
         Assert.NotEmpty(routes);
         Assert.Empty(
             routes.SelectMany(static route => route.Value.Select(method => $"{method} {route.Key}")).Except(covered)
         );
 
-        string? RouteOf(string path) =>
+        string? FindRoute(string path) =>
             routes
                 .Keys.Where(it => it == path || (it[^1] == '/' && path.StartsWith(it, StringComparison.Ordinal)))
                 .MaxBy(static it => it.Length);

@@ -63,30 +63,30 @@ internal static class TokenRequests
         /// </summary>
         public async Task<IssuedToken> IssueAsync(params IEnumerable<string> permissions)
         {
-            var policy = (await agent.ManageAsync("PUT /v1/acl/policy", PolicyOf(permissions)))["ID"];
+            var policy = (await agent.ManageAsync("PUT /v1/acl/policy", BuildPolicy(permissions)))["ID"];
             var token = await agent.ManageAsync("PUT /v1/acl/token", $"{{'Policies':[{{'ID':'{policy}'}}]}}");
             return new IssuedToken(token["SecretID"], token["AccessorID"], policy);
         }
 
         public Task ChangeAsync(IssuedToken token, params IEnumerable<string> permissions) =>
-            agent.ManageAsync($"PUT /v1/acl/policy/{token.Policy}", PolicyOf(permissions));
+            agent.ManageAsync($"PUT /v1/acl/policy/{token.Policy}", BuildPolicy(permissions));
 
         public Task RevokeAsync(IssuedToken token) => agent.ManageAsync($"DELETE /v1/acl/token/{token.Accessor}");
     }
 
     public static JsonObject Json(string text) => JsonNode.Parse(text.Replace('\'', '"'))!.AsObject();
 
-    private static string PolicyOf(IEnumerable<string> permissions) =>
+    private static string BuildPolicy(IEnumerable<string> permissions) =>
         new JsonObject
         {
             ["Name"] = $"p{Guid.NewGuid():N}",
-            ["Rules"] = string.Join('\n', permissions.Select(RuleOf)),
+            ["Rules"] = string.Join('\n', permissions.Select(BuildRule)),
         }.ToJsonString();
 
-    private static string RuleOf(string right) =>
+    private static string BuildRule(string right) =>
         right.Split(':') switch
         {
-            ["intention", var level, var name] => RuleOf($"service:deny:{name}")
+            ["intention", var level, var name] => BuildRule($"service:deny:{name}")
                 .Replace("}", $"intentions = \"{level}\" }}", StringComparison.Ordinal),
             [var resource, var level] => $"{resource} = \"{level}\"",
             [var resource, var level, [.. var prefix, '*']] =>

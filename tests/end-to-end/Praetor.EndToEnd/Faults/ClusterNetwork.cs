@@ -17,7 +17,7 @@ internal sealed class ClusterNetwork : IAsyncDisposable
 
     private ClusterNetwork() { }
 
-    public static string AddressOf(int server) => string.Create(CultureInfo.InvariantCulture, $"10.0.0.{server + 1}");
+    public static string FormatAddress(int server) => string.Create(CultureInfo.InvariantCulture, $"10.0.0.{server + 1}");
 
     public static async Task<ClusterNetwork> CreateAsync(int servers)
     {
@@ -34,7 +34,7 @@ internal sealed class ClusterNetwork : IAsyncDisposable
             );
             await RunAsync(
                 network.Wrapper(server),
-                $"ip link set lo up && ip address add {AddressOf(server)}/24 dev eth0 && ip link set eth0 up"
+                $"ip link set lo up && ip address add {FormatAddress(server)}/24 dev eth0 && ip link set eth0 up"
             );
         }
 
@@ -48,10 +48,10 @@ internal sealed class ClusterNetwork : IAsyncDisposable
 
     /// <summary>Drops what one server sends to another, from now on and on open connections too.</summary>
     public Task CutAsync(int from, int to) =>
-        RunAsync(Wrapper(from), $"ip neighbour replace {AddressOf(to)} lladdr {NobodysMac} dev eth0 nud permanent");
+        RunAsync(Wrapper(from), $"ip neighbour replace {FormatAddress(to)} lladdr {NobodysMac} dev eth0 nud permanent");
 
     /// <summary>Lets through what one server sends to another.</summary>
-    public Task HealAsync(int from, int to) => RunAsync(Wrapper(from), $"ip neighbour delete {AddressOf(to)} dev eth0");
+    public Task HealAsync(int from, int to) => RunAsync(Wrapper(from), $"ip neighbour delete {FormatAddress(to)} dev eth0");
 
     public async ValueTask DisposeAsync()
     {

@@ -73,7 +73,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
             () => Servers[(server + 1) % Count].Http.GetStringAsync("/v1/status/leader"),
             leader =>
                 leader.Length > 2
-                && !leader.Contains($"\"{ClusterNetwork.AddressOf(server)}:", StringComparison.Ordinal)
+                && !leader.Contains($"\"{ClusterNetwork.FormatAddress(server)}:", StringComparison.Ordinal)
         );
 
     /// <summary>
@@ -154,9 +154,9 @@ internal sealed class FaultyCluster : IAsyncDisposable
             {
                 ["node_name"] = $"s{server}",
                 ["bootstrap_expect"] = Count,
-                ["bind_addr"] = ClusterNetwork.AddressOf(server),
+                ["bind_addr"] = ClusterNetwork.FormatAddress(server),
                 ["retry_join"] = new JsonArray([
-                    .. Enumerable.Range(0, Count).Select(other => JsonValue.Create(ClusterNetwork.AddressOf(other))),
+                    .. Enumerable.Range(0, Count).Select(other => JsonValue.Create(ClusterNetwork.FormatAddress(other))),
                 ]),
                 ["retry_interval"] = "1s",
                 ["autopilot"] = new JsonObject { ["server_stabilization_time"] = "100ms" },

@@ -25,8 +25,8 @@ public sealed class AgentPoolTests : IAsyncDisposable
         var client = await StartSerfAsync();
 
         // Joined by hand, ours to ours and serf's to ours; and each knows all.
-        await RunAsync("alpha", "join", AddressOf("beta"), AddressOf("gamma"));
-        await client.JoinAsync(AddressOf("alpha"));
+        await RunAsync("alpha", "join", GetAddress("beta"), GetAddress("gamma"));
+        await client.JoinAsync(GetAddress("alpha"));
         await SeeAsync("alpha=alive beta=alive client=alive gamma=alive");
 
         // The servers followed into the pool of all datacenters.
@@ -77,12 +77,12 @@ public sealed class AgentPoolTests : IAsyncDisposable
     public async Task Agents_of_another_datacenter_and_without_the_key_are_not_let_in()
     {
         await Task.WhenAll(StartAsync("alpha"), StartAsync("other", it => it["datacenter"] = "dc2"));
-        await using var rejected = await EndedAsync("other", "join", AddressOf("alpha"));
+        await using var rejected = await EndedAsync("other", "join", GetAddress("alpha"));
         Assert.Equal(1, rejected.ExitCode);
         Assert.Contains("Member 'alpha' part of wrong datacenter 'dc1'", rejected.Errors, StringComparison.Ordinal);
 
         await StartAsync("open", it => it["encrypt"] = "");
-        await using var plain = await EndedAsync("open", "join", AddressOf("alpha"));
+        await using var plain = await EndedAsync("open", "join", GetAddress("alpha"));
         Assert.Equal(1, plain.ExitCode);
         await SeeAsync("alpha=alive", "alpha");
     }
@@ -154,12 +154,12 @@ public sealed class AgentPoolTests : IAsyncDisposable
 
     private string KeyringWith(string key)
     {
-        var path = _serfs.PathOf("client.keyring");
+        var path = _serfs.GetPath("client.keyring");
         File.WriteAllText(path, $"[\"{key}\"]");
         return path;
     }
 
-    private string AddressOf(string name) => _addresses[name];
+    private string GetAddress(string name) => _addresses[name];
 
     /// <summary>Waits until agents see members as said; all agents, if none is named.</summary>
     private async Task SeeAsync(string members, params string[] by)
@@ -179,14 +179,14 @@ public sealed class AgentPoolTests : IAsyncDisposable
                 return string.Join(
                     ' ',
                     seen.AsArray()
-                        .Select(static it => $"{it!["Name"]}={StatusOf(it["Status"]!.GetValue<int>())}")
+                        .Select(static it => $"{it!["Name"]}={FormatStatus(it["Status"]!.GetValue<int>())}")
                         .Order(StringComparer.Ordinal)
                 );
             },
             seen => seen == members
         );
 
-    private static string StatusOf(int status) =>
+    private static string FormatStatus(int status) =>
         status switch
         {
             1 => "alive",

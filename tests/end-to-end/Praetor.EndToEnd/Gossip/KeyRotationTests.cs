@@ -45,13 +45,13 @@ public sealed class KeyRotationTests
 
     private static async Task<IPoolMember> StartAsync(MixedPool pool, Kind kind, string name)
     {
-        var path = pool.PathOf($"{name}.keys");
+        var path = pool.GetPath($"{name}.keys");
         await File.WriteAllTextAsync(path, $"[\"{Old}\"]");
         return await pool.StartAsync(kind, name, "-keyring-file", path);
     }
 
     private static async Task<IEnumerable<char>> KeptAsync(MixedPool pool, IPoolMember member) =>
-        (await File.ReadAllTextAsync(pool.PathOf($"{member.Name}.keys"))).Where(static it => !char.IsWhiteSpace(it));
+        (await File.ReadAllTextAsync(pool.GetPath($"{member.Name}.keys"))).Where(static it => !char.IsWhiteSpace(it));
 
     private static async Task HaveAsync(MixedPool pool, (string Key, int Members)[] wanted)
     {

@@ -12,7 +12,7 @@ internal sealed class MixedPool : IAsyncDisposable
     public IReadOnlyList<IPoolMember> Members => _members;
 
     /// <summary>A file of the pool's directory.</summary>
-    public string PathOf(string name) => Path.Combine(_directory, name);
+    public string GetPath(string name) => Path.Combine(_directory, name);
 
     /// <summary>Starts a member that knows no other yet.</summary>
     public async Task<IPoolMember> StartAsync(Kind kind, string name, params string[] flags)

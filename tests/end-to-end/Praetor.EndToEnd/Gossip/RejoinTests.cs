@@ -11,7 +11,7 @@ public sealed class RejoinTests
     public async Task Killed_member_rejoins_from_its_snapshot_and_gets_no_old_events_again(Kind kind)
     {
         await using var pool = new MixedPool();
-        var (one, other) = await StartAsync(pool, kind, "-snapshot", pool.PathOf("one.snapshot"));
+        var (one, other) = await StartAsync(pool, kind, "-snapshot", pool.GetPath("one.snapshot"));
         await other.FireAsync("before", "it was killed");
         await pool.HappenedAsync(one, "user before it was killed");
         await pool.HoldsAsync(
@@ -20,7 +20,7 @@ public sealed class RejoinTests
             {
                 // serf writes what it keeps when something more comes half a second later.
                 await other.FireAsync("more", "");
-                return await File.ReadAllTextAsync(pool.PathOf("one.snapshot"));
+                return await File.ReadAllTextAsync(pool.GetPath("one.snapshot"));
             },
             static text => text.Contains("event-clock: ", StringComparison.Ordinal)
         );
@@ -38,7 +38,7 @@ public sealed class RejoinTests
     public async Task Member_that_left_rejoins_from_its_snapshot_when_rejoin_is_set(Kind kind)
     {
         await using var pool = new MixedPool();
-        var (one, other) = await StartAsync(pool, kind, "-snapshot", pool.PathOf("one.snapshot"), "-rejoin=true");
+        var (one, other) = await StartAsync(pool, kind, "-snapshot", pool.GetPath("one.snapshot"), "-rejoin=true");
         await one.LeaveAsync();
         await pool.AgreeAsync([("one", "left"), ("other", "alive")], [other]);
         await one.StartAsync();

@@ -121,11 +121,11 @@ public sealed partial class RecordedSubscriptionTests
         await using var agent = new AgentProcess();
         await agent.StartAsync();
         await DoAsync(agent, ChangesUpToRow2);
-        await DoAsync(agent, OfCatalog([.. Recorded[27].Before, .. Recorded[27].During, .. Recorded[29].During]));
+        await DoAsync(agent, SelectCatalogWrites([.. Recorded[27].Before, .. Recorded[27].During, .. Recorded[29].During]));
 
         await using var restored = new GoSubscription(agent.ServerPort, Recorded[61].Request);
         await ExpectAsync(restored, row: 61, () => SaveAndRestoreAsync(agent));
-        await DoAsync(agent, OfCatalog(Recorded[61].During));
+        await DoAsync(agent, SelectCatalogWrites(Recorded[61].During));
         await ReplayAsync(agent, 65);
 
         await using var stopped = new GoSubscription(agent.ServerPort, Recorded[66].Request);
@@ -135,7 +135,7 @@ public sealed partial class RecordedSubscriptionTests
     /// <summary>
     /// The requests that change the catalog; the others are about permissions, snapshots and configuration entries.
     /// </summary>
-    private static IEnumerable<string> OfCatalog(IEnumerable<string> lines) =>
+    private static IEnumerable<string> SelectCatalogWrites(IEnumerable<string> lines) =>
         lines.Where(static line =>
             line.Contains("/v1/catalog/", StringComparison.Ordinal)
             || line.Contains("/v1/txn", StringComparison.Ordinal)

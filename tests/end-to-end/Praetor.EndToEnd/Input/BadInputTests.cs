@@ -29,7 +29,7 @@ public sealed partial class BadInputTests
         foreach (var (method, target) in Targets())
         {
             var usual = await new RawRequest(method, target, Fault.None).SendAsync(address);
-            foreach (var fault in FaultsOf(method, target))
+            foreach (var fault in ListFaults(method, target))
             {
                 var request = new RawRequest(method, target, fault);
                 var response = await RespondAsync(request, address);
@@ -112,7 +112,7 @@ public sealed partial class BadInputTests
             },
         };
 
-    private static IEnumerable<Fault> FaultsOf(string method, string target) =>
+    private static IEnumerable<Fault> ListFaults(string method, string target) =>
         (method, target) switch
         {
             ("GET", _) => Fault.OfParameters,

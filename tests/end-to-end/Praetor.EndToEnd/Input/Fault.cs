@@ -48,16 +48,16 @@ internal sealed record Fault(string Name, int Status)
     /// <summary>Bodies that no route reads as JSON.</summary>
     public static IReadOnlyList<Fault> OfBodies { get; } =
     [
-        OfBody("an empty body", ""),
-        OfBody("half an object", """{"Name":"""),
-        OfBody("text", "not json"),
-        OfBody("a number", "7"),
-        OfBody(
+        ForBody("an empty body", ""),
+        ForBody("half an object", """{"Name":"""),
+        ForBody("text", "not json"),
+        ForBody("a number", "7"),
+        ForBody(
             "wrong types",
             """{"ID":{},"Name":[],"Node":7,"Service":"x","Check":[],"Key":{},"Coord":[],"OverrideProtocol":{},"ManualVIPs":7}"""
         ),
-        OfBody("10,000 arrays in each other", new string('[', 10_000) + new string(']', 10_000)),
-        OfBody("10,000 objects in each other", string.Concat(Enumerable.Repeat("{\"a\":", 10_000))),
+        ForBody("10,000 arrays in each other", new string('[', 10_000) + new string(']', 10_000)),
+        ForBody("10,000 objects in each other", string.Concat(Enumerable.Repeat("{\"a\":", 10_000))),
         new Fault("5 MB", 413)
         {
             BodyHeader = $"Content-Length: {5 * Megabyte}\r\n",
@@ -82,22 +82,22 @@ internal sealed record Fault(string Name, int Status)
     /// <summary>Parameters that some routes read and the others ignore.</summary>
     public static IReadOnlyList<Fault> OfParameters { get; } =
     [
-        OfParameter("index=x", 400),
-        OfParameter("index=-1", 400),
-        OfParameter("index=99999999999999999999", 400),
-        OfParameter("wait=x", 400),
-        OfParameter("stale&consistent", 400),
-        OfParameter("cached&max_stale=x", 400),
-        OfParameter("ns=other", 400),
-        OfParameter("dc=nowhere", 500),
-        OfParameter("filter=%3D%3D", 500),
-        OfParameter("filter=Nothing+%3D%3D+1", 500),
-        OfParameter("a=%zz", 500),
+        ForParameter("index=x", 400),
+        ForParameter("index=-1", 400),
+        ForParameter("index=99999999999999999999", 400),
+        ForParameter("wait=x", 400),
+        ForParameter("stale&consistent", 400),
+        ForParameter("cached&max_stale=x", 400),
+        ForParameter("ns=other", 400),
+        ForParameter("dc=nowhere", 500),
+        ForParameter("filter=%3D%3D", 500),
+        ForParameter("filter=Nothing+%3D%3D+1", 500),
+        ForParameter("a=%zz", 500),
     ];
 
-    private static Fault OfBody(string name, string body) =>
+    private static Fault ForBody(string name, string body) =>
         new(name, 400) { BodyHeader = $"Content-Length: {body.Length}\r\n", Body = [Encoding.ASCII.GetBytes(body)] };
 
-    private static Fault OfParameter(string parameters, int status) =>
+    private static Fault ForParameter(string parameters, int status) =>
         new(parameters, status) { Parameters = parameters };
 }

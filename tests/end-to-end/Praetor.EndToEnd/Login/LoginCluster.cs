@@ -42,8 +42,8 @@ public sealed class LoginCluster : IAsyncLifetime
                 "tests/end-to-end/Praetor.EndToEnd/Login/providers.mjs",
                 $"{KubernetesPort}",
                 $"{AwsPort}",
-                _certificates.PathOf("dc1-server-consul-0"),
-                _certificates.PathOf("dc1-server-consul-0-key"),
+                _certificates.GetPath("dc1-server-consul-0"),
+                _certificates.GetPath("dc1-server-consul-0-key"),
             ],
             Repository.Root
         );
@@ -89,7 +89,7 @@ public sealed class LoginCluster : IAsyncLifetime
         return name;
     }
 
-    internal string SinkOf(string method) => Path.Combine(Agent.DirectoryPath, method, "token");
+    internal string GetSinkPath(string method) => Path.Combine(Agent.DirectoryPath, method, "token");
 
     internal Program StartLogin(string method, params string[] flags) =>
         Program.Start(
@@ -98,7 +98,7 @@ public sealed class LoginCluster : IAsyncLifetime
                 "login",
                 $"-http-addr=127.0.0.1:{Agent.HttpPort}",
                 $"-method={method}",
-                $"-token-sink-file={SinkOf(method)}",
+                $"-token-sink-file={GetSinkPath(method)}",
                 .. flags,
             ],
             environment: new Dictionary<string, string> { ["BROWSER"] = "true" }
@@ -112,12 +112,12 @@ public sealed class LoginCluster : IAsyncLifetime
         await login.ExitedAsync(TimeSpan.FromMinutes(2));
         if (login.ExitCode != 0)
         {
-            Assert.False(File.Exists(SinkOf(method)));
+            Assert.False(File.Exists(GetSinkPath(method)));
             return login.Errors;
         }
 
         var token = Assert.Single((await Agent.GetJsonAsync($"/v1/acl/tokens?authmethod={method}")).AsArray())!;
-        Assert.Equal((string?)token["SecretID"], await File.ReadAllTextAsync(SinkOf(method)));
+        Assert.Equal((string?)token["SecretID"], await File.ReadAllTextAsync(GetSinkPath(method)));
         return $"service {token["ServiceIdentities"]![0]!["ServiceName"]}.";
     }
 }

@@ -131,8 +131,8 @@ public sealed class LoginTests(LoginCluster cluster) : IClassFixture<LoginCluste
     {
         var (method, jwt) = await AddJwtMethodAsync();
         var bearerFile = await BearerFileAsync(jwt);
-        var directory = Directory.CreateDirectory(Path.GetDirectoryName(cluster.SinkOf(method))!);
-        File.CreateSymbolicLink(cluster.SinkOf(method), bearerFile);
+        var directory = Directory.CreateDirectory(Path.GetDirectoryName(cluster.GetSinkPath(method))!);
+        File.CreateSymbolicLink(cluster.GetSinkPath(method), bearerFile);
 
         await using var login = cluster.StartLogin(method, $"-bearer-token-file={bearerFile}");
 

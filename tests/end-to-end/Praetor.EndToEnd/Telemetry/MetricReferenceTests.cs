@@ -68,8 +68,8 @@ public sealed partial class MetricReferenceTests
         var sections = metrics
             .OrderBy(it => it.Name, StringComparer.Ordinal)
             .ToLookup(
-                SectionOf,
-                it => $"| `{it.Name}` | {it.Type} | {ReferencePage.MarkdownOf(it.Help).TrimEnd('.')}. |\n"
+                FindSection,
+                it => $"| `{it.Name}` | {it.Type} | {ReferencePage.ToMarkdown(it.Help).TrimEnd('.')}. |\n"
             );
         var tables = Sections.Select(it =>
             $"\n## {it.Title}\n\n| Metric | Type | Description |\n| --- | --- | --- |\n{string.Concat(sections[it.Title])}"
@@ -94,7 +94,7 @@ public sealed partial class MetricReferenceTests
             .Select(it => new Metric(it.Groups["name"].Value, it.Groups["type"].Value, it.Groups["help"].Value))
             .Where(it => !it.Help.StartsWith("Not measured", StringComparison.Ordinal) && !Omitted().IsMatch(it.Name));
 
-    private static string? SectionOf(Metric metric)
+    private static string? FindSection(Metric metric)
     {
         var word = metric.Name.Split('_').First(it => it != "consul");
         return Array.Find(Sections, it => it.Words.Split(' ').Contains(word)).Title;

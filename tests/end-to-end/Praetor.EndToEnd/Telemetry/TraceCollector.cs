@@ -28,7 +28,7 @@ internal sealed class TraceCollector : IAsyncDisposable
     /// <summary>Waits for the spans of a trace.</summary>
     /// <param name="trace">The trace's ID.</param>
     /// <param name="count">How many there are to be.</param>
-    public Task<CollectedSpan[]> SpansOfAsync(string trace, int count) =>
+    public Task<CollectedSpan[]> WaitForSpansAsync(string trace, int count) =>
         Eventually.HoldsAsync(
             $"{count} spans of trace {trace} arrive",
             () => Task.FromResult(_spans.Where(span => span.Trace == trace).OrderBy(span => span.Began).ToArray()),
@@ -80,7 +80,7 @@ internal sealed class TraceCollector : IAsyncDisposable
     private void Read(ProtobufMessage request)
     {
         var resource = request.Message(1);
-        var attributes = TextsOf(resource.Message(1), 1);
+        var attributes = ReadTexts(resource.Message(1), 1);
         foreach (
             var span in resource
                 .Message(2)
@@ -95,7 +95,7 @@ internal sealed class TraceCollector : IAsyncDisposable
                         (int)span.Number(6),
                         span.Number(7),
                         span.Number(8),
-                        TextsOf(span, 9)
+                        ReadTexts(span, 9)
                     )
                 )
         )
@@ -104,7 +104,7 @@ internal sealed class TraceCollector : IAsyncDisposable
         }
     }
 
-    private static Dictionary<string, string> TextsOf(ProtobufMessage message, int field) =>
+    private static Dictionary<string, string> ReadTexts(ProtobufMessage message, int field) =>
         message
             .List(
                 field,

@@ -41,7 +41,7 @@ public sealed class TraceTests : IAsyncLifetime
     {
         await RequestAsync(HttpMethod.Put, "/v1/kv/a", "01");
 
-        var spans = await _collector.SpansOfAsync(Trace, count: 7);
+        var spans = await _collector.WaitForSpansAsync(Trace, count: 7);
 
         Assert.Equal(
             [
@@ -76,7 +76,7 @@ public sealed class TraceTests : IAsyncLifetime
         Assert.Equal(("beta", ""), (query.Node, query.Parent));
         Assert.Equal("alpha.node.consul", query.Attributes["dns.question.name"]);
         Assert.Equal("0", query.Attributes["dns.response_code"]);
-        var spans = await _collector.SpansOfAsync(query.Trace, count: 3);
+        var spans = await _collector.WaitForSpansAsync(query.Trace, count: 3);
         Assert.Equal(
             ["alpha: Catalog.NodeServices", "beta: Catalog.NodeServices", "beta: DNS A"],
             spans.Select(static span => $"{span.Node}: {span.Name}").Order(StringComparer.Ordinal)
@@ -90,8 +90,8 @@ public sealed class TraceTests : IAsyncLifetime
         await RequestAsync(HttpMethod.Get, "/v1/catalog/nodes", "00");
         await RequestAsync(HttpMethod.Get, "/v1/catalog/nodes", "01", Other);
 
-        await _collector.SpansOfAsync(Other, count: 3);
-        Assert.Empty(await _collector.SpansOfAsync(Trace, count: 0));
+        await _collector.WaitForSpansAsync(Other, count: 3);
+        Assert.Empty(await _collector.WaitForSpansAsync(Trace, count: 0));
     }
 
     private async Task RequestAsync(HttpMethod method, string path, string flags, string trace = Trace)

@@ -22,14 +22,14 @@ public sealed class CertificateCommandTests : IDisposable
         string[] names = ["dc1-server-consul-0", "dc1-server-consul-1", "dc1-client-consul-0", "dc1-cli-consul-0"];
         foreach (var name in names)
         {
-            await Program.RunAsync("openssl", "verify", "-CAfile", _files.CA, _files.PathOf(name));
+            await Program.RunAsync("openssl", "verify", "-CAfile", _files.CA, _files.GetPath(name));
         }
 
         foreach (var name in names.Prepend("consul-agent-ca"))
         {
             Assert.True(
                 OperatingSystem.IsWindows()
-                    || File.GetUnixFileMode(_files.PathOf($"{name}-key"))
+                    || File.GetUnixFileMode(_files.GetPath($"{name}-key"))
                         == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
             );
         }
@@ -46,8 +46,8 @@ public sealed class CertificateCommandTests : IDisposable
             "openssl",
             "verify",
             "-CAfile",
-            _files.PathOf("other-agent-ca"),
-            _files.PathOf("dc1-cli-consul-0")
+            _files.GetPath("other-agent-ca"),
+            _files.GetPath("dc1-cli-consul-0")
         );
     }
 
@@ -55,13 +55,13 @@ public sealed class CertificateCommandTests : IDisposable
     public async Task Existing_CA_is_not_overwritten()
     {
         await _files.RunAsync("ca", "create");
-        var before = await File.ReadAllTextAsync(_files.PathOf("consul-agent-ca-key"));
+        var before = await File.ReadAllTextAsync(_files.GetPath("consul-agent-ca-key"));
 
         await using var second = Program.Start(Repository.Binary, ["tls", "ca", "create"], _files.DirectoryPath);
         await second.ExitedAsync(TimeSpan.FromSeconds(60));
 
         Assert.Equal((1, "consul-agent-ca.pem already exists.\n"), (second.ExitCode, second.Errors));
-        Assert.Equal(before, await File.ReadAllTextAsync(_files.PathOf("consul-agent-ca-key")));
+        Assert.Equal(before, await File.ReadAllTextAsync(_files.GetPath("consul-agent-ca-key")));
     }
 
     public void Dispose() => _files.Dispose();

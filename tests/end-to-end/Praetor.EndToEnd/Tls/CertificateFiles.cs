@@ -17,10 +17,10 @@ internal sealed class CertificateFiles : IDisposable
         return certificates;
     }
 
-    public string CA => PathOf("consul-agent-ca");
+    public string CA => GetPath("consul-agent-ca");
 
     /// <summary>The path of a PEM file.</summary>
-    public string PathOf(string name) => Path.Combine(DirectoryPath, $"{name}.pem");
+    public string GetPath(string name) => Path.Combine(DirectoryPath, $"{name}.pem");
 
     /// <summary>Runs a command of the group <c>tls</c>; fails the test if it failed.</summary>
     public async Task RunAsync(params string[] arguments)
@@ -31,23 +31,23 @@ internal sealed class CertificateFiles : IDisposable
     }
 
     /// <summary>The keys of a configuration that name a certificate and the CA.</summary>
-    public JsonObject FilesOf(string name) =>
+    public JsonObject BuildFileSettings(string name) =>
         new()
         {
             ["ca_file"] = CA,
-            ["cert_file"] = PathOf(name),
-            ["key_file"] = PathOf($"{name}-key"),
+            ["cert_file"] = GetPath(name),
+            ["key_file"] = GetPath($"{name}-key"),
         };
 
     /// <summary>A certificate with its key, for a client of the test.</summary>
     public X509Certificate2 Load(string name) =>
-        X509Certificate2.CreateFromPemFile(PathOf(name), PathOf($"{name}-key"));
+        X509Certificate2.CreateFromPemFile(GetPath(name), GetPath($"{name}-key"));
 
     /// <summary>Overwrites a certificate and its key with those of another.</summary>
     public void Replace(string name, string other)
     {
-        File.Copy(PathOf(other), PathOf(name), overwrite: true);
-        File.Copy(PathOf($"{other}-key"), PathOf($"{name}-key"), overwrite: true);
+        File.Copy(GetPath(other), GetPath(name), overwrite: true);
+        File.Copy(GetPath($"{other}-key"), GetPath($"{name}-key"), overwrite: true);
     }
 
     public void Dispose() => Directory.Delete(DirectoryPath, recursive: true);

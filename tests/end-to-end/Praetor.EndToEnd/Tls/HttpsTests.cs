@@ -23,9 +23,9 @@ public sealed class HttpsTests
         string[] certificate =
         [
             "--cert",
-            files.PathOf("dc1-cli-consul-0"),
+            files.GetPath("dc1-cli-consul-0"),
             "--key",
-            files.PathOf("dc1-cli-consul-0-key"),
+            files.GetPath("dc1-cli-consul-0-key"),
         ];
         string[] trust = ["--silent", "--fail", "--cacert", files.CA];
 
@@ -34,8 +34,8 @@ public sealed class HttpsTests
             await Program.RunAsync("curl", [.. trust, .. certificate, url]),
             StringComparison.Ordinal
         );
-        Assert.NotEqual(0, await ExitOfAsync("curl", [.. trust, url]));
-        Assert.NotEqual(0, await ExitOfAsync("openssl", "s_client", "-tls1_1", "-connect", $"127.0.0.1:{port}"));
+        Assert.NotEqual(0, await RunForExitCodeAsync("curl", [.. trust, url]));
+        Assert.NotEqual(0, await RunForExitCodeAsync("openssl", "s_client", "-tls1_1", "-connect", $"127.0.0.1:{port}"));
     }
 
     [Fact]
@@ -86,8 +86,8 @@ public sealed class HttpsTests
         [
             "members",
             $"-http-addr=https://127.0.0.1:{port}",
-            $"-client-cert={files.PathOf("dc1-cli-consul-0")}",
-            $"-client-key={files.PathOf("dc1-cli-consul-0-key")}",
+            $"-client-cert={files.GetPath("dc1-cli-consul-0")}",
+            $"-client-key={files.GetPath("dc1-cli-consul-0-key")}",
         ];
         foreach (var trust in new[] { $"-ca-file={files.CA}", $"-ca-path={caCertificates}" })
         {
@@ -98,11 +98,11 @@ public sealed class HttpsTests
             Assert.Contains("alpha", members, StringComparison.Ordinal);
             Assert.Equal(
                 1,
-                await ExitOfAsync(Repository.Binary, [.. requested, trust, "-tls-server-name=server.dc2.consul"])
+                await RunForExitCodeAsync(Repository.Binary, [.. requested, trust, "-tls-server-name=server.dc2.consul"])
             );
         }
 
-        Assert.Equal(1, await ExitOfAsync(Repository.Binary, [.. requested]));
+        Assert.Equal(1, await RunForExitCodeAsync(Repository.Binary, [.. requested]));
         Assert.Contains(
             "alpha",
             await Program.RunAsync("env", ["CONSUL_HTTP_SSL_VERIFY=false", Repository.Binary, .. requested]),
@@ -120,15 +120,15 @@ public sealed class HttpsTests
         var port = Port();
         await using var agent = Agent(files, port, verifiesIncoming: false);
         await agent.StartAsync();
-        var (second, third) = (await SerialOfAsync(files, 1), await SerialOfAsync(files, 2));
-        Assert.Equal(await SerialOfAsync(files, 0), await ShownSerialAsync(port));
+        var (second, third) = (await ReadSerialAsync(files, 1), await ReadSerialAsync(files, 2));
+        Assert.Equal(await ReadSerialAsync(files, 0), await ShownSerialAsync(port));
 
         // The agent finds the new files by itself.
         files.Replace("dc1-server-consul-0", "dc1-server-consul-1");
         await Eventually.HoldsAsync("the new certificate is shown", () => ShownSerialAsync(port), it => it == second);
 
         // A reload with a wrong file fails and says so, and the agent still serves.
-        await File.WriteAllTextAsync(files.PathOf("dc1-server-consul-0"), "no certificate");
+        await File.WriteAllTextAsync(files.GetPath("dc1-server-consul-0"), "no certificate");
         await using var reload = Reload(agent);
         await reload.ExitedAsync(TimeSpan.FromSeconds(60));
         Assert.Equal(1, reload.ExitCode);
@@ -147,8 +147,8 @@ public sealed class HttpsTests
     private static Program Reload(AgentProcess agent) =>
         Program.Start(Repository.Binary, ["reload", $"-http-addr=127.0.0.1:{agent.HttpPort}"]);
 
-    private static Task<string> SerialOfAsync(CertificateFiles files, int number) =>
-        Program.RunAsync("openssl", "x509", "-noout", "-serial", "-in", files.PathOf($"dc1-server-consul-{number}"));
+    private static Task<string> ReadSerialAsync(CertificateFiles files, int number) =>
+        Program.RunAsync("openssl", "x509", "-noout", "-serial", "-in", files.GetPath($"dc1-server-consul-{number}"));
 
     /// <summary>The serial number of the certificate that the agent shows to a new client.</summary>
     private static Task<string> ShownSerialAsync(string port) =>
@@ -158,7 +158,7 @@ public sealed class HttpsTests
             $"openssl s_client -connect 127.0.0.1:{port} </dev/null 2>/dev/null | openssl x509 -noout -serial"
         );
 
-    private static async Task<int> ExitOfAsync(string file, params string[] arguments)
+    private static async Task<int> RunForExitCodeAsync(string file, params string[] arguments)
     {
         await using var program = Program.Start(file, arguments);
         await program.ExitedAsync(TimeSpan.FromSeconds(60));
@@ -171,7 +171,7 @@ public sealed class HttpsTests
             ["ports"] = new JsonObject { ["https"] = int.Parse(port, CultureInfo.InvariantCulture) },
             ["tls"] = new JsonObject
             {
-                ["defaults"] = files.FilesOf("dc1-server-consul-0"),
+                ["defaults"] = files.BuildFileSettings("dc1-server-consul-0"),
                 ["https"] = new JsonObject { ["verify_incoming"] = verifiesIncoming },
             },
         });

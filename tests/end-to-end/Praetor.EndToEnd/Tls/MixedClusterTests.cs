@@ -21,7 +21,7 @@ public sealed class MixedClusterTests
             ["bootstrap_expect"] = 2,
             ["tls"] = new JsonObject
             {
-                ["defaults"] = files.FilesOf("dc1-server-consul-0"),
+                ["defaults"] = files.BuildFileSettings("dc1-server-consul-0"),
                 ["internal_rpc"] = new JsonObject
                 {
                     ["verify_incoming"] = true,
@@ -34,8 +34,8 @@ public sealed class MixedClusterTests
         string[] tls =
         [
             $"-tls-ca={files.CA}",
-            $"-tls-cert={files.PathOf("dc1-server-consul-0")}",
-            $"-tls-key={files.PathOf("dc1-server-consul-0-key")}",
+            $"-tls-cert={files.GetPath("dc1-server-consul-0")}",
+            $"-tls-key={files.GetPath("dc1-server-consul-0-key")}",
             "-server-name=server.dc1.consul",
         ];
         await using var go = Program.Start(

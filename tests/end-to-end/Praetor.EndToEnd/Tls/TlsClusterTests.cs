@@ -139,7 +139,7 @@ public sealed class TlsClusterTests
             ["retry_join"] = join is null ? [] : new JsonArray($"127.0.0.1:{join.SerfLanPort}"),
             ["tls"] = new JsonObject
             {
-                ["defaults"] = files.FilesOf($"dc1-{kind}-consul-0"),
+                ["defaults"] = files.BuildFileSettings($"dc1-{kind}-consul-0"),
                 ["internal_rpc"] = new JsonObject
                 {
                     ["verify_incoming"] = true,

@@ -144,7 +144,7 @@ public sealed class AgentScenario : ICallTarget
             async () => await ReadServiceAsync() is { Backend: StreamedHealth.Streaming }
         );
         _agent.AreStreamsSilent = true;
-        _world.Pools.Network.SideOf = address => isCutOff && address.Equals(_agent.Member.Address.Address) ? 1 : 0;
+        _world.Pools.Network.GetSide = address => isCutOff && address.Equals(_agent.Member.Address.Address) ? 1 : 0;
         await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(_random.Next(1500)));
         await ChangeServiceAsync();
         for (var changed = _world.Time.Now; _world.Time.Now < changed + (2 * AgeMax); )
@@ -161,7 +161,7 @@ public sealed class AgentScenario : ICallTarget
         }
 
         _agent.AreStreamsSilent = false;
-        _world.Pools.Network.SideOf = static _ => 0;
+        _world.Pools.Network.GetSide = static _ => 0;
     }
 
     private Task ChangeServiceAsync()

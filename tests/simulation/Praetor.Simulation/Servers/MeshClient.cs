@@ -148,7 +148,7 @@ internal sealed class MeshClient(ServerWorld world)
         string datacenter,
         RpcMethod<TRequest, TReply> method,
         TRequest request
-    ) => world.LeaderOf(datacenter) is { } leader ? await leader.TryAsync(method, request) : null;
+    ) => world.FindLeader(datacenter) is { } leader ? await leader.TryAsync(method, request) : null;
 
     private async Task<TcpRoute?> RouteAsync(string datacenter) =>
         (await ReadAsync(datacenter, ConfigEntryKinds.TcpRoute, "r"))?.Entry?.As<TcpRoute>();

@@ -92,7 +92,7 @@ public sealed class MeshScenario
                 "all servers of the datacenter vote",
                 () =>
                     Task.FromResult(
-                        _world.LeaderOf(slot.Datacenter)?.Running?.Server.Raft.Configuration.VoterCount
+                        _world.FindLeader(slot.Datacenter)?.Running?.Server.Raft.Configuration.VoterCount
                             == ServerWorld.Count
                     )
             );
@@ -110,7 +110,7 @@ public sealed class MeshScenario
             switch (_random.Next(6))
             {
                 case 0:
-                    _world.Pools.Network.SideOf = static it => it.GetAddressBytes()[^1] > ServerWorld.Count ? 1 : 0;
+                    _world.Pools.Network.GetSide = static it => it.GetAddressBytes()[^1] > ServerWorld.Count ? 1 : 0;
                     break;
                 case 1:
                     await faults.EndAsync();
@@ -149,7 +149,7 @@ public sealed class MeshScenario
         if (_random.Next(3) == 0)
         {
             await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(_random.Next(1, 30)));
-            var leader = _world.LeaderOf(_random.Next(3) == 0 ? "dc2" : datacenter);
+            var leader = _world.FindLeader(_random.Next(3) == 0 ? "dc2" : datacenter);
             leader?.Running?.Process.Stall(TimeSpan.FromMilliseconds(_random.Next(1000, 6000)));
         }
 

@@ -94,8 +94,8 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
                 return null;
             }
 
-            lines.AddRange(instances.SelectMany(it => LinesOf(name, it)));
-            lines.AddRange(resolver.Entry is null ? [] : gateways.SelectMany(it => LinesOf(name + Proxies, it)));
+            lines.AddRange(instances.SelectMany(it => FormatLines(name, it)));
+            lines.AddRange(resolver.Entry is null ? [] : gateways.SelectMany(it => FormatLines(name + Proxies, it)));
         }
 
         return entry is null || await _mesh.RootsAsync(datacenter) is not { Roots: { } roots }
@@ -109,10 +109,10 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
         var names = await TryAsync(CatalogMethods.ListServices, new() { PeerName = peer });
         var nodes = await TryAsync(CatalogMethods.ListNodes, new() { PeerName = peer });
         var bundle = await TryAsync(PeeringMethods.ReadTrustBundle, new() { Name = peer });
-        var lines = new List<string>((nodes?.Nodes ?? []).Select(LineOf));
+        var lines = new List<string>((nodes?.Nodes ?? []).Select(FormatLine));
         foreach (var name in names?.Services?.Keys ?? [])
         {
-            lines.AddRange((await InstancesAsync(name, peer) ?? []).SelectMany(it => LinesOf(name, it)));
+            lines.AddRange((await InstancesAsync(name, peer) ?? []).SelectMany(it => FormatLines(name, it)));
         }
 
         lines.AddRange((bundle?.Bundle?.RootPEMs ?? []).Select(static it => it.Trim()));
@@ -127,7 +127,7 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
     /// </summary>
     public async Task SaveAsync(StateComparer states)
     {
-        if (world.LeaderOf(datacenter) is not { } leader || await states.CompareAsync(leader) is not { } index)
+        if (world.FindLeader(datacenter) is not { } leader || await states.CompareAsync(leader) is not { } index)
         {
             return;
         }
@@ -138,7 +138,7 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
     /// <returns>Whether the last archive was restored.</returns>
     public async Task<bool> TryRestoreAsync() =>
         _archive is { } archive
-        && world.LeaderOf(datacenter)?.Running is { } leader
+        && world.FindLeader(datacenter)?.Running is { } leader
         && await leader.Process.CallAsync(
             async () =>
                 await leader.Server.Snapshots.RestoreAsync(
@@ -187,14 +187,14 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
             ? reply.Nodes ?? []
             : null;
 
-    private static string[] LinesOf(string name, CheckServiceNode instance) =>
+    private static string[] FormatLines(string name, CheckServiceNode instance) =>
         [
-            LineOf(instance.Node),
+            FormatLine(instance.Node),
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"{name} on {instance.Node?.Name}: {(name.EndsWith(Proxies, StringComparison.Ordinal) ? "" : instance.Service?.ID)} {instance.Service?.Port} {string.Join(',', (instance.Checks ?? []).Select(static it => it.Status))}"
             ),
         ];
 
-    private static string LineOf(Node? node) => $"node {node?.Name} {node?.Address} {node?.ID}";
+    private static string FormatLine(Node? node) => $"node {node?.Name} {node?.Address} {node?.ID}";
 }

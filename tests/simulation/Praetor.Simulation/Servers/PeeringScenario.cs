@@ -81,7 +81,7 @@ public sealed class PeeringScenario
 
     private async Task<bool> TryEstablishAsync() =>
         _world.Slots.All(slot =>
-            _world.LeaderOf(slot.Datacenter)?.Running?.Server.Raft.Configuration.VoterCount == ServerWorld.Count
+            _world.FindLeader(slot.Datacenter)?.Running?.Server.Raft.Configuration.VoterCount == ServerWorld.Count
         )
         && await _acceptor.TryAsync(PeeringMethods.GenerateToken, new() { PeerName = "dc2" })
             is { PeeringToken: var token }
@@ -111,7 +111,7 @@ public sealed class PeeringScenario
                 _random.Next(9) switch
                 {
                     0 => CutAsync(),
-                    1 => _world.LeaderOf(AnyCluster.Datacenter)?.CrashAsync(losesPower: true) ?? Task.CompletedTask,
+                    1 => _world.FindLeader(AnyCluster.Datacenter)?.CrashAsync(losesPower: true) ?? Task.CompletedTask,
                     2 => new MeshClient(_world).TryConfigureAsync(
                         AnyCluster.Datacenter,
                         MeshClient.BuiltIn(_random.GetItems<long>([256, 384, 521], 1)[0])
@@ -129,7 +129,7 @@ public sealed class PeeringScenario
 
     private Task CutAsync()
     {
-        _world.Pools.Network.SideOf = static it => it.GetAddressBytes()[^1] > ServerWorld.Count ? 1 : 0;
+        _world.Pools.Network.GetSide = static it => it.GetAddressBytes()[^1] > ServerWorld.Count ? 1 : 0;
         return _world.Pools.PassAsync(TimeSpan.FromSeconds(_random.Next(4) == 0 ? 130 : 0));
     }
 

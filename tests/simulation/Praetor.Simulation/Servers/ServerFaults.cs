@@ -14,7 +14,7 @@ internal sealed class ServerFaults(ServerWorld world, Random random, StateCompar
     public async Task NextAsync()
     {
         var slot = world.Slots[random.Next(world.Slots.Count)];
-        var leader = world.LeaderOf(slot.Datacenter);
+        var leader = world.FindLeader(slot.Datacenter);
         switch (random.Next(11))
         {
             case 0 or 1 or 2 when slot.Running is null:
@@ -30,10 +30,10 @@ internal sealed class ServerFaults(ServerWorld world, Random random, StateCompar
                 await leader.CrashAsync(losesPower: true);
                 break;
             case 4:
-                world.Pools.Network.SideOf = address => address.Equals(slot.Address.Address) ? 1 : 0;
+                world.Pools.Network.GetSide = address => address.Equals(slot.Address.Address) ? 1 : 0;
                 break;
             case 5:
-                world.Pools.Network.SideOf = static _ => 0;
+                world.Pools.Network.GetSide = static _ => 0;
                 break;
             case 6:
                 slot.Disk.SyncTakes = TimeSpan.FromMilliseconds(random.Next(2) * random.Next(300));
@@ -54,7 +54,7 @@ internal sealed class ServerFaults(ServerWorld world, Random random, StateCompar
     /// <summary>Afterwards all servers run, and reach each other.</summary>
     public async Task EndAsync()
     {
-        world.Pools.Network.SideOf = static _ => 0;
+        world.Pools.Network.GetSide = static _ => 0;
         foreach (var slot in world.Slots)
         {
             slot.Disk.SyncTakes = TimeSpan.Zero;
@@ -81,11 +81,11 @@ internal sealed class ServerFaults(ServerWorld world, Random random, StateCompar
         }
 
         world.Hanging = slot;
-        world.Pools.Network.SideOf = address => address.Equals(slot.Address.Address) ? 1 : 0;
+        world.Pools.Network.GetSide = address => address.Equals(slot.Address.Address) ? 1 : 0;
         var read = requested.CallAsync(KvMethods.Get, new() { Key = "any" }, CancellationToken.None);
         await world.UntilAsync($"a read ends while {slot.Name} hangs", () => Task.FromResult(read.IsCompleted));
         await read;
         world.Hanging = null;
-        world.Pools.Network.SideOf = static _ => 0;
+        world.Pools.Network.GetSide = static _ => 0;
     }
 }

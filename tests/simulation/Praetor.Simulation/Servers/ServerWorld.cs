@@ -76,10 +76,10 @@ internal sealed class ServerWorld
     public IEnumerable<SimulatedServer> Running => Slots.Select(static slot => slot.Running).OfType<SimulatedServer>();
 
     /// <summary>The server that leads and has applied all that was committed before.</summary>
-    public ServerSlot? Leader => LeaderOf("dc1");
+    public ServerSlot? Leader => FindLeader("dc1");
 
     /// <inheritdoc cref="Leader"/>
-    public ServerSlot? LeaderOf(string datacenter) =>
+    public ServerSlot? FindLeader(string datacenter) =>
         Slots.FirstOrDefault(slot => slot.Datacenter == datacenter && slot.Running?.Server.Raft.IsReadyLeader == true);
 
     /// <summary>Adds a server, which may have the address of a server that is down.</summary>
@@ -88,7 +88,7 @@ internal sealed class ServerWorld
     public SimulatedServer? Find(string address) => Running.FirstOrDefault(server => $"{server.Address}" == address);
 
     public bool Reaches(IPEndPoint from, IPEndPoint to) =>
-        Pools.Network.SideOf(from.Address) == Pools.Network.SideOf(to.Address);
+        Pools.Network.GetSide(from.Address) == Pools.Network.GetSide(to.Address);
 
     /// <summary>Runs a scenario to its end.</summary>
     /// <exception cref="SimulationException">

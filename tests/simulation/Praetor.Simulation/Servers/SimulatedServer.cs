@@ -56,7 +56,7 @@ internal sealed class SimulatedServer
                     NodeName = slot.Name,
                     Datacenter = slot.Datacenter,
                     BootstrapExpect = ServerWorld.Count,
-                    ClusterVersionMax = MemberVersion.ClusterVersionOf(slot.Tags),
+                    ClusterVersionMax = MemberVersion.ReadClusterVersion(slot.Tags),
                     LogVerificationInterval = VerificationInterval,
                     SessionTtlMin = TimeSpan.FromSeconds(1),
                     Journal = new(BytesMax: 16 << 10, TimeSpan.FromMinutes(5), new() { Keep = [""] }),

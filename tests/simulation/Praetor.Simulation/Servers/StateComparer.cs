@@ -44,7 +44,7 @@ internal sealed class StateComparer(ServerWorld world)
         await using (saved)
         {
             var index = saved.Reply.Index;
-            var hash = Convert.ToHexString(SHA256.HashData(FileOf(slot, index, "state.bin")));
+            var hash = Convert.ToHexString(SHA256.HashData(ReadFile(slot, index, "state.bin")));
             if (!_states.TryAdd((slot.Datacenter, index), (hash, slot.Name)))
             {
                 var (other, name) = _states[(slot.Datacenter, index)];
@@ -84,8 +84,8 @@ internal sealed class StateComparer(ServerWorld world)
     /// <summary>Packs the snapshot that <see cref="CompareAsync"/> has taken at an index.</summary>
     public static async Task<byte[]> ArchiveAsync(ServerSlot slot, ulong index)
     {
-        var (archive, state) = (new MemoryStream(), FileOf(slot, index, "state.bin"));
-        var meta = FileOf(slot, index, "meta.json");
+        var (archive, state) = (new MemoryStream(), ReadFile(slot, index, "state.bin"));
+        var meta = ReadFile(slot, index, "meta.json");
         await SnapshotArchive.WriteAsync(meta, new MemoryStream(state), state.Length, archive, CancellationToken.None);
         return archive.ToArray();
     }
@@ -93,7 +93,7 @@ internal sealed class StateComparer(ServerWorld world)
     /// <summary>
     /// A file of the snapshot on the disk. Its archive is not written: that would leave the simulated world's thread.
     /// </summary>
-    private static byte[] FileOf(ServerSlot slot, ulong index, string file)
+    private static byte[] ReadFile(ServerSlot slot, ulong index, string file)
     {
         var snapshot = slot
             .Disk.List(SnapshotsDirectory)

@@ -21,7 +21,7 @@ public sealed class ChainMachine
     public ulong Chain { get; private set; }
 
     /// <summary>The state of an operator's archive, which follows from no entries, as a snapshot at an index.</summary>
-    public static ChainMachine OfArchive(LogIndex index, Term term) =>
+    public static ChainMachine FromArchive(LogIndex index, Term term) =>
         new()
         {
             Index = index,

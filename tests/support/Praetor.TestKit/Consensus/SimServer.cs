@@ -138,7 +138,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         var durable = new DurableIndexFile(disk, DirectoryPath).Read() ?? default;
         if (
             newest is null
-            || LogSegment.FirstIndexOf(newest) is not { } first
+            || LogSegment.ParseFirstIndex(newest) is not { } first
             || first > durable
             || first <= _snapshotOnDisk.Index
         )
@@ -300,7 +300,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
     private void StoreArchive(RestoreRequest request, SnapshotMark mark)
     {
         using var writer = _open!.Snapshots.Create(mark, cluster.WallClock);
-        ChainMachine.OfArchive(mark.Index, mark.Term).Write(writer.State);
+        ChainMachine.FromArchive(mark.Index, mark.Term).Write(writer.State);
         SimCluster.Finished(writer.StageAsync().AsTask());
         cluster.Trace($"{id} has stored an archive as snapshot {mark.Index}");
         AfterNextRestore?.Invoke();

@@ -12,24 +12,24 @@ internal static class SimWire
     public static (RaftRpc Rpc, byte[] Bytes) Encode(RaftMessage request)
     {
         var output = new ArrayBufferWriter<byte>();
-        CodecOf(request.From).WriteRequest(request, output);
+        CreateCodec(request.From).WriteRequest(request, output);
         return ((RaftRpc)output.WrittenSpan[0], output.WrittenSpan[1..].ToArray());
     }
 
     public static RaftMessage Decode(RaftRpc rpc, byte[] bytes, SimServer to) =>
-        CodecOf(to.Id).ReadRequest(rpc, bytes, to.Core!.Configuration, to.Core.Term); // Not null: messages reach servers that are up.
+        CreateCodec(to.Id).ReadRequest(rpc, bytes, to.Core!.Configuration, to.Core.Term); // Not null: messages reach servers that are up.
 
     public static byte[] EncodeReply(RaftRpc rpc, RaftMessage reply)
     {
         var output = new ArrayBufferWriter<byte>();
-        CodecOf(reply.From).WriteReply(rpc, reply, output);
+        CreateCodec(reply.From).WriteReply(rpc, reply, output);
         return output.WrittenSpan.ToArray();
     }
 
     public static RaftMessage? DecodeReply(RaftMessage request, byte[] bytes) =>
-        CodecOf(request.From).ReadReply(request, bytes, ServerConfiguration.Empty, out _);
+        CreateCodec(request.From).ReadReply(request, bytes, ServerConfiguration.Empty, out _);
 
-    private static MessageCodec CodecOf(ServerId server) => new(server, $"{server}:8300");
+    private static MessageCodec CreateCodec(ServerId server) => new(server, $"{server}:8300");
 }
 
 /// <summary>Sends a reply on its way.</summary>

@@ -7,14 +7,14 @@ namespace Praetor.TestKit.Documentation;
 public static partial class ReferencePage
 {
     /// <summary>The full path of a file or directory in docs/reference.</summary>
-    public static string PathOf(string name) => Path.GetFullPath($"../../../../docs/reference/{name}", OwnDirectory());
+    public static string GetPath(string name) => Path.GetFullPath($"../../../../docs/reference/{name}", OwnDirectory());
 
     /// <summary>
     /// Fails if the page does not have the expected text. With <c>PRAETOR_WRITE_DOCS=1</c>, writes the page instead.
     /// </summary>
     public static void Verify(string name, string expected)
     {
-        var path = PathOf(name);
+        var path = GetPath(name);
         if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_DOCS") == "1")
         {
             File.WriteAllText(path, expected);
@@ -33,7 +33,7 @@ public static partial class ReferencePage
     /// <summary>
     /// Converts plain help text for a paragraph or a table cell. Flags, identifiers and URLs become code.
     /// </summary>
-    public static string MarkdownOf(string help) =>
+    public static string ToMarkdown(string help) =>
         Code().Replace(help, "`$0`").Replace("|", "\\|", StringComparison.Ordinal);
 
     private static string OwnDirectory([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;

@@ -47,7 +47,7 @@ internal sealed class GossipFuzz
     }
 
     /// <summary>One of each pool.</summary>
-    public static List<GossipFuzz> OfAllPools(int seed) =>
+    public static List<GossipFuzz> CreateForAllPools(int seed) =>
         [.. Capture.Pools.Select((pool, number) => new GossipFuzz(pool, seed + number))];
 
     /// <summary>How many were rejected by a codec.</summary>
@@ -114,7 +114,7 @@ internal sealed class GossipFuzz
         };
 
     private void Take(IReadOnlyList<SwimMessage> messages) =>
-        _member.Step(new SwimInput.PacketReceived(GossipMember.AddressOf(_random.Next(1, 9)), messages));
+        _member.Step(new SwimInput.PacketReceived(GossipMember.ComputeAddress(_random.Next(1, 9)), messages));
 
     private void TakeStream(byte[] bytes)
     {

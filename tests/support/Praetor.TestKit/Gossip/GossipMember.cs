@@ -26,8 +26,8 @@ internal sealed class GossipMember
         (_network, Number) = (network, number);
         var options = new SerfOptions
         {
-            Name = NameOf(number),
-            Address = AddressOf(number),
+            Name = FormatName(number),
+            Address = ComputeAddress(number),
             Profile = profile,
             PacketOverhead = network.PacketOverhead,
         };
@@ -75,9 +75,9 @@ internal sealed class GossipMember
     /// <summary>What it takes in; what happens comes of it.</summary>
     public SerfInput? Input { get; private set; }
 
-    public static string NameOf(int number) => $"node-{number}";
+    public static string FormatName(int number) => $"node-{number}";
 
-    public static GossipAddress AddressOf(int number) =>
+    public static GossipAddress ComputeAddress(int number) =>
         new(new IPAddress([10, (byte)(number >> 16), (byte)(number >> 8), (byte)number]), 7946);
 
     /// <summary>Blocks it for a while.</summary>
@@ -179,7 +179,7 @@ internal sealed class GossipMember
         Core.Members.CopyFrom(other.Core.Members);
     }
 
-    public MemberStatus StatusOf(GossipMember other) => Core.Members.Find(other.Name)?.Status ?? MemberStatus.None;
+    public MemberStatus GetStatus(GossipMember other) => Core.Members.Find(other.Name)?.Status ?? MemberStatus.None;
 
     private void Schedule()
     {

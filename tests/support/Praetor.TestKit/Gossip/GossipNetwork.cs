@@ -41,7 +41,7 @@ internal sealed class GossipNetwork
     public TimeSpan Delay { get; set; } = TimeSpan.FromMilliseconds(1);
 
     /// <summary>Which side of a partition a member is on; members on different sides do not reach each other.</summary>
-    public Func<GossipMember, int> SideOf { get; set; } = static _ => 0;
+    public Func<GossipMember, int> GetSide { get; set; } = static _ => 0;
 
     /// <summary>Takes what is for addresses without a member here; null if it is lost.</summary>
     public IGossipOutside? Outside { get; set; }
@@ -239,7 +239,7 @@ internal sealed class GossipNetwork
         return _streams.Open(response, isResponse: true);
     }
 
-    private bool Reaches(GossipMember from, GossipMember to) => !to.IsDown && SideOf(from) == SideOf(to);
+    private bool Reaches(GossipMember from, GossipMember to) => !to.IsDown && GetSide(from) == GetSide(to);
 
     private TimeSpan LeavesAt(GossipMember from) => from.PausedUntil > Now ? from.PausedUntil : Now;
 

@@ -62,13 +62,13 @@ internal sealed class GossipPartition
     {
         var began = _network.Now;
         var half = _network.Members.Count / 2;
-        _network.SideOf = static member => member.Number % 2;
+        _network.GetSide = static member => member.Number % 2;
         var within = (long)half * half + (long)(_network.Members.Count - half) * (_network.Members.Count - half);
         UntilParted = _network.RunUntil(() => _held <= within, Limit) ? _network.Now - began : null;
         _network.RunUntil(() => _network.Now - began >= atLeast, atLeast);
 
         began = _network.Now;
-        _network.SideOf = static _ => 0;
+        _network.GetSide = static _ => 0;
         Array.Clear(_learned);
         UntilFirstWord = _network.RunUntil(() => _learned.Sum() > 0, Limit) ? _network.Now - began : null;
         UntilHealed = _network.RunUntil(() => _held == All, Limit) ? _network.Now - began : null;
@@ -88,11 +88,11 @@ internal sealed class GossipPartition
         else if (change == MemberChange.Joined)
         {
             _held++;
-            _learned[(int)WayOf(member.Input)]++;
+            _learned[(int)Classify(member.Input)]++;
         }
     }
 
-    private static Way WayOf(SerfInput? input) =>
+    private static Way Classify(SerfInput? input) =>
         input switch
         {
             // A response says, as the request did, whether it is of a join: members join here only to reconnect.

@@ -26,9 +26,9 @@ internal static class GossipSpeed
             torn,
             () =>
             {
-                torn.SideOf = static member => member.Number % 2;
+                torn.GetSide = static member => member.Number % 2;
                 torn.Run(TimeSpan.FromMinutes(1));
-                torn.SideOf = static _ => 0;
+                torn.GetSide = static _ => 0;
                 torn.Run(TimeSpan.FromMinutes(1));
             }
         );

@@ -16,7 +16,7 @@ public static class LonePool
     /// <param name="time">Its clock.</param>
     /// <param name="keys">Its keys; null for a pool that is not encrypted.</param>
     /// <param name="transport">Its network, for tests that deliver packets to it.</param>
-    public static GossipPool Of(
+    public static GossipPool Create(
         string name,
         IReadOnlyDictionary<string, string> tags,
         TimeProvider time,

@@ -26,7 +26,7 @@ internal sealed class MemberChecker(GossipNetwork network)
     private readonly List<GossipMember> _steady = [];
     private readonly List<(GossipMember Copy, GossipMember Original, GossipMember Through)> _copies = [];
 
-    public static string IdOf(GossipMember member) => member.Core.Options.Tags[IdTag];
+    public static string GetId(GossipMember member) => member.Core.Options.Tags[IdTag];
 
     /// <summary>
     /// Says which member does not have another as alive at its address, or has an unknown member as alive; null if all
@@ -42,7 +42,7 @@ internal sealed class MemberChecker(GossipNetwork network)
                 return $"{member.Name} has {other.Name} as {entry?.Status} at {entry?.Address}";
             }
 
-            if (member.Core.Members.CountOf(MemberStatus.Alive) > members.Count)
+            if (member.Core.Members.CountByStatus(MemberStatus.Alive) > members.Count)
             {
                 return $"{member.Name} has a copy as alive";
             }
@@ -65,7 +65,7 @@ internal sealed class MemberChecker(GossipNetwork network)
 
         // Seed 1595: a second copy with the original's ID rejects the original, so it cannot tell this copy that the
         // name is taken.
-        if (copy.Name == original.Name && through.Name != original.Name && IdOf(through) == IdOf(original))
+        if (copy.Name == original.Name && through.Name != original.Name && GetId(through) == GetId(original))
         {
             _steady.Remove(original);
         }

@@ -65,7 +65,7 @@ public sealed class MemberScenario
     {
         for (var (number, size) = (0, _random.Next(4, 12)); number < size; number++)
         {
-            _members.Add(Start(number, GossipMember.NameOf(number), $"id-{number}"));
+            _members.Add(Start(number, GossipMember.FormatName(number), $"id-{number}"));
             RetryJoin(_members[number]);
         }
 
@@ -78,7 +78,7 @@ public sealed class MemberScenario
         }
 
         Trace("the faults stop");
-        (_network.Loss, _network.SideOf) = (0, static _ => 0);
+        (_network.Loss, _network.GetSide) = (0, static _ => 0);
         _copies.ForEach(static copy => copy.IsDown = true);
         _members.FindAll(static member => member.IsDown).ForEach(Restart);
         AwaitAgreement();
@@ -108,7 +108,7 @@ public sealed class MemberScenario
             case 8:
                 var sides = _random.Next();
                 Trace($"partition by the bits {sides:b}");
-                _network.SideOf = it => (sides >> (it.Number % 31)) & 1;
+                _network.GetSide = it => (sides >> (it.Number % 31)) & 1;
                 break;
             case 9:
                 _network.Loss = 0.3 * _random.NextDouble();
@@ -116,7 +116,7 @@ public sealed class MemberScenario
                 break;
             default:
                 Trace("the network heals");
-                (_network.Loss, _network.SideOf) = (0, static _ => 0);
+                (_network.Loss, _network.GetSide) = (0, static _ => 0);
                 break;
         }
     }
@@ -139,7 +139,7 @@ public sealed class MemberScenario
     private void Restart(GossipMember crashed)
     {
         Trace($"{crashed.Name} restarts");
-        var member = Start(crashed.Number, crashed.Name, MemberChecker.IdOf(crashed), crashed.Snapshot);
+        var member = Start(crashed.Number, crashed.Name, MemberChecker.GetId(crashed), crashed.Snapshot);
         _members[crashed.Number] = member;
         JoinAny(member);
         RetryJoin(member);
@@ -150,9 +150,9 @@ public sealed class MemberScenario
         var number = _network.Members.Count;
         var (name, id) = _random.Next(3) switch
         {
-            0 => (original.Name, MemberChecker.IdOf(original)),
+            0 => (original.Name, MemberChecker.GetId(original)),
             1 => (original.Name, $"id-{number}"),
-            _ => (GossipMember.NameOf(number), MemberChecker.IdOf(original)),
+            _ => (GossipMember.FormatName(number), MemberChecker.GetId(original)),
         };
         var copy = Start(number, name, id);
         Trace($"{copy.Address} starts as {name} with {id}");
@@ -193,7 +193,7 @@ public sealed class MemberScenario
                 {
                     Name = name,
                     Tags = new Dictionary<string, string> { [MemberChecker.IdTag] = id },
-                    IdOf = static member => member.Tags.GetValueOrDefault(MemberChecker.IdTag),
+                    FindId = static member => member.Tags.GetValueOrDefault(MemberChecker.IdTag),
                     HasCoordinates = false,
                 },
             remembered

@@ -33,7 +33,7 @@ public sealed class RecordedTrace : IDisposable
     /// The spans that have ended, each with the names of those around it: <c>outer/inner</c>. In the order of their
     /// ends.
     /// </summary>
-    public IReadOnlyList<string> Paths => [.. _ended.Where(span => span.TraceId == _request.TraceId).Select(PathOf)];
+    public IReadOnlyList<string> Paths => [.. _ended.Where(span => span.TraceId == _request.TraceId).Select(FormatPath)];
 
     public void Dispose()
     {
@@ -41,9 +41,9 @@ public sealed class RecordedTrace : IDisposable
         _listener.Dispose();
     }
 
-    private string PathOf(Activity span) =>
+    private string FormatPath(Activity span) =>
         span.ParentSpanId == _request.SpanId
         || _ended.FirstOrDefault(it => it.SpanId == span.ParentSpanId) is not { } outer
             ? span.OperationName
-            : $"{PathOf(outer)}/{span.OperationName}";
+            : $"{FormatPath(outer)}/{span.OperationName}";
 }

@@ -23,7 +23,7 @@ public sealed class MemoryNetwork(TimeProvider time, Random random)
     public TimeSpan Delay { get; set; } = TimeSpan.FromMilliseconds(1);
 
     /// <summary>Which side of a partition an address is on. Between sides packets are lost and streams stall.</summary>
-    public Func<IPAddress, int> SideOf { get; set; } = static _ => 0;
+    public Func<IPAddress, int> GetSide { get; set; } = static _ => 0;
 
     /// <summary>
     /// Whether a dial from the first address to the second is refused whatever is there, as by a firewall.
@@ -96,7 +96,7 @@ public sealed class MemoryNetwork(TimeProvider time, Random random)
         return new MemoryConnection(this, dialled, destination, back, there);
     }
 
-    internal bool Reaches(IPEndPoint from, IPEndPoint to) => SideOf(from.Address) == SideOf(to.Address);
+    internal bool Reaches(IPEndPoint from, IPEndPoint to) => GetSide(from.Address) == GetSide(to.Address);
 
     /// <summary>Does something when that much time has passed; in order, if it is the same time.</summary>
     internal void After(TimeSpan delay, Action action)

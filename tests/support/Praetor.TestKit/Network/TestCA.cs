@@ -47,7 +47,7 @@ public sealed class TestCA : IDisposable
     }
 
     /// <summary>The same with the serial number of another CA's own certificate.</summary>
-    public (string Certificate, string Key) IssueWithSerialOf(TestCA other, string name)
+    public (string Certificate, string Key) IssueWithSameSerial(TestCA other, string name)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=x", key, HashAlgorithmName.SHA256);

@@ -60,7 +60,7 @@ public sealed class PoolWorld
     {
         var member = new PoolMember(
             this,
-            AddressOf(number, port),
+            ComputeAddress(number, port),
             configure ?? (static options => options),
             disk,
             tunnels
@@ -83,7 +83,7 @@ public sealed class PoolWorld
             () =>
                 Array.TrueForAll(
                     members,
-                    member => Array.TrueForAll(members, other => member.StatusOf(other) == MemberStatus.Alive)
+                    member => Array.TrueForAll(members, other => member.FindStatus(other) == MemberStatus.Alive)
                 )
         );
         return members;
@@ -109,7 +109,7 @@ public sealed class PoolWorld
     /// <summary>Lets time pass.</summary>
     public Task PassAsync(TimeSpan time) => Task.Delay(time, World);
 
-    internal static IPEndPoint AddressOf(int number, int port = DefaultPort) =>
+    internal static IPEndPoint ComputeAddress(int number, int port = DefaultPort) =>
         new(new IPAddress([10, 0, 0, (byte)number]), port);
 }
 
@@ -137,7 +137,7 @@ public sealed class PoolMember : IAsyncDisposable
             Member = new SerfOptions
             {
                 Name = $"node-{address.Address.GetAddressBytes()[^1]}",
-                Address = GossipAddress.Of(_transport.LocalAddress),
+                Address = GossipAddress.FromEndPoint(_transport.LocalAddress),
                 Profile = SwimProfile.Local,
             },
         };
@@ -180,7 +180,7 @@ public sealed class PoolMember : IAsyncDisposable
     /// <summary>How many it sees alive.</summary>
     public int Alive => Pool.View.Members.Count(static member => member.Status == MemberStatus.Alive);
 
-    public MemberStatus? StatusOf(PoolMember other) => Pool.View.Find(other.Name)?.Status;
+    public MemberStatus? FindStatus(PoolMember other) => Pool.View.Find(other.Name)?.Status;
 
     public async Task JoinAsync(PoolMember other)
     {

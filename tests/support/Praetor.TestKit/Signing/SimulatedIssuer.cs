@@ -13,32 +13,32 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
 
     /// <inheritdoc/>
     public string NewKey(string type, int bits) =>
-        TextOf(
+        Serialize(
             new SubjectKey(FormattableString.Invariant($"key-{seed}-{Interlocked.Increment(ref _keys)}"), type, bits)
         );
 
     /// <inheritdoc/>
-    public SubjectKey PublicKeyOf(string privateKey) => ValueOf<SubjectKey>(privateKey);
+    public SubjectKey DerivePublicKey(string privateKey) => Deserialize<SubjectKey>(privateKey);
 
     /// <inheritdoc/>
     public string NewRequest(string privateKey, SubjectNames names) =>
-        TextOf(new SigningRequest(PublicKeyOf(privateKey), names));
+        Serialize(new SigningRequest(DerivePublicKey(privateKey), names));
 
     /// <inheritdoc/>
-    public SigningRequest RequestOf(string request) => ValueOf<SigningRequest>(request);
+    public SigningRequest ParseRequest(string request) => Deserialize<SigningRequest>(request);
 
     /// <inheritdoc/>
-    public CertificateDetails GetDetails(string certificate) => ValueOf<CertificateDetails>(certificate);
+    public CertificateDetails GetDetails(string certificate) => Deserialize<CertificateDetails>(certificate);
 
     /// <inheritdoc/>
     public string Sign(CertificatePlan plan, Signer signer) =>
-        TextOf(
+        Serialize(
             new CertificateDetails
             {
                 Fingerprint = FormattableString.Invariant($"{plan.Key.Encoded}/{plan.Terms.Serial}"),
                 Key = plan.Key,
                 KeyId = plan.Key.Encoded,
-                AuthorityKeyId = PublicKeyOf(signer.PrivateKey).Encoded,
+                AuthorityKeyId = DerivePublicKey(signer.PrivateKey).Encoded,
                 IsCA = plan.Role != CertificateRole.Leaf,
                 Names = plan.Names,
                 Terms = plan.Terms,
@@ -56,9 +56,9 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
         : GetDetails(certificate).Terms.NotAfter < now ? "x509: certificate has expired"
         : null;
 
-    private static string TextOf<T>(T value) => JsonSerializer.Serialize(value) + "\n";
+    private static string Serialize<T>(T value) => JsonSerializer.Serialize(value) + "\n";
 
-    private static T ValueOf<T>(string text) =>
+    private static T Deserialize<T>(string text) =>
         (text.StartsWith('{') ? JsonSerializer.Deserialize<T>(text.Split('\n')[0]) : default)
         ?? throw new CryptographicException("no PEM-encoded data found");
 }

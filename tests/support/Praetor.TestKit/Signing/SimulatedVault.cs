@@ -60,10 +60,10 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
 
         return (call.Method, path) switch
         {
-            (_, ["auth", "token", var verb]) => OfToken(token, verb),
+            (_, ["auth", "token", var verb]) => HandleToken(token, verb),
             ("POST", ["sys", "mounts", var name]) => Done(_mounts.TryAdd(name, new Mount())),
             ("DELETE", ["sys", "mounts", var name]) => Done(_mounts.Remove(name)),
-            (_, [var name, .. var route]) when _mounts.TryGetValue(name, out var mount) => OfMount(mount, route, body),
+            (_, [var name, .. var route]) when _mounts.TryGetValue(name, out var mount) => HandleMount(mount, route, body),
             _ => new WebReply(404, []),
         };
     }
@@ -88,7 +88,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
             Uris = Texts(body["uri_sans"]),
         };
 
-    private WebReply OfToken(string token, string verb)
+    private WebReply HandleToken(string token, string verb)
     {
         if (!_tokens.TryGetValue(token, out var times))
         {
@@ -115,7 +115,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
         );
     }
 
-    private WebReply OfMount(Mount mount, string[] route, JsonNode body)
+    private WebReply HandleMount(Mount mount, string[] route, JsonNode body)
     {
         switch (string.Join('/', route))
         {
@@ -125,7 +125,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
                 var own = issuer.NewKey($"{body["key_type"]}", (int)body["key_bits"]!);
                 var plan = new CertificatePlan(
                     CertificateRole.Root,
-                    issuer.PublicKeyOf(own),
+                    issuer.DerivePublicKey(own),
                     NamesIn(body),
                     Terms(body)
                 );
@@ -156,7 +156,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
 
     private WebReply Signed(Mount mount, CertificateRole role, JsonNode body)
     {
-        var request = issuer.RequestOf($"{body["csr"]}");
+        var request = issuer.ParseRequest($"{body["csr"]}");
         var plan = new CertificatePlan(role, request.Key, CopiesNames ? request.Names : NamesIn(body), Terms(body));
         return Data(new { certificate = issuer.Sign(plan, mount.Default!), serial_number = "01" });
     }

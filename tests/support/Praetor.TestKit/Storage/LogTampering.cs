@@ -16,7 +16,7 @@ public static class LogTampering
         using var file = disk.OpenAppend($"raft/log/{disk.List("raft/log")[^1]}");
         var bytes = new byte[file.Length];
         file.ReadAt(0, bytes);
-        var place = new RecordPlace(LogSegment.SaltOf(bytes), bytes.AsSpan().LastIndexOf(LogRecord.Magic));
+        var place = new RecordPlace(LogSegment.ReadSalt(bytes), bytes.AsSpan().LastIndexOf(LogRecord.Magic));
         var entry =
             LogRecord.TryRead(bytes.AsSpan(place.Offset), place, out var size, out var synced)
             ?? throw new InvalidOperationException("The log does not end with an entry.");

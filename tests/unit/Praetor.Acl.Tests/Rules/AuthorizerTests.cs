@@ -30,7 +30,7 @@ public sealed class AuthorizerTests
             .Sample(
                 (rules, byDefault) =>
                 {
-                    var permissions = Of(
+                    var permissions = BuildPermissions(
                         byDefault,
                         [.. rules.Select((rule, at) => at % 2 == 0 ? rule.Hcl : rule.Json)]
                     );
@@ -100,7 +100,7 @@ public sealed class AuthorizerTests
     public void Resources_have_the_rules_of_Consul(string policies, bool byDefault, string query, bool expected)
     {
         var parts = query.Split(':');
-        var permissions = Of(byDefault, policies.Replace('\'', '"').Split('|'));
+        var permissions = BuildPermissions(byDefault, policies.Replace('\'', '"').Split('|'));
 
         Assert.Equal(
             expected,
@@ -111,11 +111,11 @@ public sealed class AuthorizerTests
     [Fact]
     public void Management_allows_everything_unless_another_policy_denies_something()
     {
-        Assert.True(Of(false, BuiltinPolicies.ManagementRules).AllowsEverything);
-        Assert.False(Of(true, BuiltinPolicies.ReadOnlyRules).AllowsEverything);
-        Assert.False(Of(true).AllowsEverything);
+        Assert.True(BuildPermissions(false, BuiltinPolicies.ManagementRules).AllowsEverything);
+        Assert.False(BuildPermissions(true, BuiltinPolicies.ReadOnlyRules).AllowsEverything);
+        Assert.False(BuildPermissions(true).AllowsEverything);
         Assert.False(
-            Of(true, BuiltinPolicies.ManagementRules, """key "a" { policy = "deny" }""")
+            BuildPermissions(true, BuiltinPolicies.ManagementRules, """key "a" { policy = "deny" }""")
                 .Allows(AclResource.Key, AclAccess.Read, "a")
         );
     }
@@ -124,7 +124,7 @@ public sealed class AuthorizerTests
     public void Long_name_is_compared_whole()
     {
         var name = new string('é', 1000);
-        var permissions = Of(true, new Written(name, false, "deny").Hcl);
+        var permissions = BuildPermissions(true, new Written(name, false, "deny").Hcl);
 
         Assert.False(permissions.Allows(AclResource.Key, AclAccess.Read, name));
         Assert.True(permissions.Allows(AclResource.Key, AclAccess.Read, name + "x"));
@@ -133,14 +133,14 @@ public sealed class AuthorizerTests
     [Fact]
     public void Name_of_an_identity_cannot_add_rules() =>
         Assert.False(
-            Of(false, PolicyTemplate.Node.Render("a\" { policy = \"read\" } acl = \"write\" node \"b"))
+            BuildPermissions(false, PolicyTemplate.Node.Render("a\" { policy = \"read\" } acl = \"write\" node \"b"))
                 .Allows(AclResource.Acl, AclAccess.Read, "")
         );
 
     [Fact]
     public void Explanation_names_the_rule_its_policy_and_its_role()
     {
-        var permissions = Of(
+        var permissions = BuildPermissions(
             false,
             """key_prefix "" { policy = "write" }""",
             """key_prefix "fo" { policy = "read" } key "x" { policy = "deny" }"""
@@ -159,7 +159,7 @@ public sealed class AuthorizerTests
         );
     }
 
-    private static Permissions Of(bool allowsByDefault, params string[] policies) =>
+    private static Permissions BuildPermissions(bool allowsByDefault, params string[] policies) =>
         new(new RuleSet(policies.SelectMany(Parse), allowsByDefault), "accessor")
         {
             Token = AclToken.Empty,

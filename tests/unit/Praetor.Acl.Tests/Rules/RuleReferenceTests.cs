@@ -10,7 +10,7 @@ namespace Praetor.Acl.Tests.Rules;
 /// <summary>Checks the hand-written page docs/reference/acl-rules.md against the parser and the authorizer.</summary>
 public sealed partial class RuleReferenceTests
 {
-    private static readonly string Page = File.ReadAllText(ReferencePage.PathOf("acl-rules.md"));
+    private static readonly string Page = File.ReadAllText(ReferencePage.GetPath("acl-rules.md"));
 
     [Fact]
     public void Every_resource_and_level_has_a_row()
@@ -35,8 +35,8 @@ public sealed partial class RuleReferenceTests
             var authorizer = new Permissions(new RuleSet(rules, allowsByDefault: false), "");
             foreach (Match row in ResultRow().Matches(example.Groups["table"].Value))
             {
-                var resource = Assert.NotNull(AclNames.ResourceOf(row.Groups["resource"].Value));
-                var access = Assert.NotNull(AclNames.AccessOf(row.Groups["access"].Value));
+                var resource = Assert.NotNull(AclNames.ParseResource(row.Groups["resource"].Value));
+                var access = Assert.NotNull(AclNames.ParseAccess(row.Groups["access"].Value));
                 var isAllowed = authorizer.Allows(resource, access, row.Groups["name"].Value);
                 Assert.True(isAllowed == row.Groups["allowed"].Success, row.Value);
                 checkedCount++;

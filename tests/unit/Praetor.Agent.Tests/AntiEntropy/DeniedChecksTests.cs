@@ -121,9 +121,9 @@ public sealed class DeniedChecksTests
         AddService("web", Valid);
         RunAfterDeletion(async () =>
         {
-            var ofService = Maintenance.OfService("n", AntiEntropySimulation.Service("web"), "");
+            var ofService = Maintenance.CreateServiceCheck("n", AntiEntropySimulation.Service("web"), "");
             _simulation.Local.Change(view =>
-                view.With(new CheckEntry { Check = Maintenance.OfNode("n", ""), Token = Deleted })
+                view.With(new CheckEntry { Check = Maintenance.CreateNodeCheck("n", ""), Token = Deleted })
                     .With(new CheckEntry { Check = ofService, Token = Deleted })
             );
             await SeveralSyncsAsync();

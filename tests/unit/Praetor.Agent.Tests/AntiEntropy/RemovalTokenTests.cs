@@ -27,7 +27,7 @@ public sealed class RemovalTokenTests
             .WithoutService(id);
         var tokens = new SyncTokens("default", "agent", "") { AreEnforced = true };
 
-        var step = SyncPlan.StepOf(PendingSync.OfService(id), view, AntiEntropySimulation.LocalNode, tokens);
+        var step = SyncPlan.PlanStep(PendingSync.ForService(id), view, AntiEntropySimulation.LocalNode, tokens);
 
         var removal = Assert.IsType<SyncStep.RemoveService>(step);
         Assert.Equal((first, second), (removal.Request.Token, removal.FallbackToken));

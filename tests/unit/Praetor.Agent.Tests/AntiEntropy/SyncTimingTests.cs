@@ -14,7 +14,7 @@ public sealed class SyncTimingTests
     [InlineData(512, 3)]
     [InlineData(513, 4)]
     public void Sync_interval_grows_each_time_the_cluster_doubles_beyond_128_members(int members, int scale) =>
-        Assert.Equal(scale, SyncTiming.ScaleOf(members));
+        Assert.Equal(scale, SyncTiming.ComputeScale(members));
 
     [Fact]
     public void Backoff_without_a_leader_grows_up_to_the_usual_retry_interval()

@@ -73,7 +73,7 @@ public sealed class EnrollmentTests : IServerLink
             (_signingKey, _rootsIndex) = (_issuer.NewKey("ec", 256), 2);
             await PassAsync(minutes: 1);
             Assert.Equal(["AutoEncrypt.Sign", "ConnectCA.Sign", "ConnectCA.Sign"], _signed);
-            Assert.Equal(_issuer.PublicKeyOf(_signingKey).Encoded, Shown.AuthorityKeyId);
+            Assert.Equal(_issuer.DerivePublicKey(_signingKey).Encoded, Shown.AuthorityKeyId);
         });
 
     [Fact]
@@ -109,7 +109,7 @@ public sealed class EnrollmentTests : IServerLink
             (_knownToken, _signingKey) = ("second", _issuer.NewKey("ec", 256));
             await PassAsync(minutes: 1);
             Assert.Equal(
-                (_issuer.PublicKeyOf(_signingKey).Encoded, after),
+                (_issuer.DerivePublicKey(_signingKey).Encoded, after),
                 (Shown.AuthorityKeyId, _tokens[AgentTokenKind.Agent])
             );
         });
@@ -154,7 +154,7 @@ public sealed class EnrollmentTests : IServerLink
         var written = new byte[file.Length];
         file.ReadAt(0, written);
         Assert.Equal(("c3", "127.0.0.1:8301"), (response.Certificate.Agent, response.Config.Gossip.RetryJoinLAN[0]));
-        Assert.Empty(LeavesOf(written).Except(LeavesOf(recorded.ToArray())));
+        Assert.Empty(ListLeaves(written).Except(ListLeaves(recorded.ToArray())));
     }
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -175,7 +175,7 @@ public sealed class EnrollmentTests : IServerLink
             return RpcError.FromReply(WellKnownErrors.AclNotFound);
         }
 
-        var root = new CARoot { Active = true, SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded };
+        var root = new CARoot { Active = true, SigningKeyID = _issuer.DerivePublicKey(_signingKey).Encoded };
         var roots = new IndexedCARoots
         {
             Index = _rootsIndex,
@@ -201,7 +201,7 @@ public sealed class EnrollmentTests : IServerLink
     }
 
     /// <summary>Each name of a member, and each text or number after it.</summary>
-    private static List<string> LeavesOf(byte[] json)
+    private static List<string> ListLeaves(byte[] json)
     {
         var reader = new Utf8JsonReader(json);
         var (leaves, name) = (new List<string>(), "");
@@ -217,7 +217,7 @@ public sealed class EnrollmentTests : IServerLink
     private IssuedCert Sign(RpcMethod method, string pem)
     {
         _signed.Add(method.Name);
-        var request = _issuer.RequestOf(pem);
+        var request = _issuer.ParseRequest(pem);
         var terms = new CertificateTerms((ulong)_signed.Count, _world.GetUtcNow(), _world.GetUtcNow().AddMinutes(100));
         return new IssuedCert
         {

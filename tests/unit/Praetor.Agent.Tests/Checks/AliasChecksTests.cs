@@ -16,26 +16,26 @@ public sealed class AliasChecksTests
     public void An_alias_of_an_unknown_service_is_critical() =>
         Assert.Equal(
             new ProbeResult(HealthStatus.Critical, "Service web could not be found on node "),
-            ResultOf(LocalView.Empty, "alias", AliasOfWeb)
+            ComputeResult(LocalView.Empty, "alias", AliasOfWeb)
         );
 
     [Fact]
     public void An_alias_is_as_bad_as_the_worst_check_of_the_service_or_the_node()
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ResultOf(view, "alias", AliasOfWeb));
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ComputeResult(view, "alias", AliasOfWeb));
 
         view = With(view, "web-check", "web", HealthStatus.Passing);
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), ResultOf(view, "alias", AliasOfWeb));
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), ComputeResult(view, "alias", AliasOfWeb));
 
         view = With(view, "other-check", "other", HealthStatus.Critical);
         view = With(view, "node-check", "", HealthStatus.Warning);
-        Assert.Equal(HealthStatus.Warning, ResultOf(view, "alias", AliasOfWeb).Status);
+        Assert.Equal(HealthStatus.Warning, ComputeResult(view, "alias", AliasOfWeb).Status);
 
         view = With(view, "web-check", "web", HealthStatus.Critical);
         Assert.Equal(
             new ProbeResult(HealthStatus.Critical, "Aliased check \"web-check\" failing: "),
-            ResultOf(view, "alias", AliasOfWeb)
+            ComputeResult(view, "alias", AliasOfWeb)
         );
     }
 
@@ -44,7 +44,7 @@ public sealed class AliasChecksTests
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
         view = WithResult(WithAlias(view, "alias", "", "web"), "alias", HealthStatus.Critical, "");
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ResultOf(view, "alias", AliasOfWeb));
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ComputeResult(view, "alias", AliasOfWeb));
     }
 
     [Theory]
@@ -58,8 +58,8 @@ public sealed class AliasChecksTests
         view = WithAlias(view, "alias", "", "web");
         view = With(With(view, "web-check", "web", ofService), "node-check", "", ofNode);
         Assert.Equal(
-            new ProbeResult(StateOf(view, named).Status, $"Aliased check \"{named}\" failing: "),
-            ResultOf(view, "alias", AliasOfWeb)
+            new ProbeResult(ReadState(view, named).Status, $"Aliased check \"{named}\" failing: "),
+            ComputeResult(view, "alias", AliasOfWeb)
         );
     }
 
@@ -76,22 +76,22 @@ public sealed class AliasChecksTests
         view = WithAlias(view, "b", otherOwner, "db");
         view = With(view, "web-check", "web", HealthStatus.Passing);
         var recovered = Updated(view);
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), StateOf(recovered, "a"));
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), StateOf(recovered, "b"));
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), ReadState(recovered, "a"));
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), ReadState(recovered, "b"));
         Assert.Same(recovered, Updated(recovered));
 
         var failing = Updated(WithResult(recovered, "web-check", HealthStatus.Critical, "down"));
         const string Direct = "Aliased check \"web-check\" failing: down";
-        Assert.Equal(new ProbeResult(HealthStatus.Critical, Direct), StateOf(failing, "a"));
+        Assert.Equal(new ProbeResult(HealthStatus.Critical, Direct), ReadState(failing, "a"));
         Assert.Equal(
             new ProbeResult(HealthStatus.Critical, "Aliased check \"a\" failing: " + Direct),
-            StateOf(failing, "b")
+            ReadState(failing, "b")
         );
         Assert.Same(failing, Updated(failing));
 
         var again = Updated(WithResult(failing, "web-check", HealthStatus.Passing, "up"));
-        Assert.Equal(HealthStatus.Passing, StateOf(again, "a").Status);
-        Assert.Equal(HealthStatus.Passing, StateOf(again, "b").Status);
+        Assert.Equal(HealthStatus.Passing, ReadState(again, "a").Status);
+        Assert.Equal(HealthStatus.Passing, ReadState(again, "b").Status);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class AliasChecksTests
                 HealthStatus.Critical,
                 "Aliased check \"inner\" failing: Service gone could not be found on node "
             ),
-            ResultOf(view, "alias", AliasOfWeb)
+            ComputeResult(view, "alias", AliasOfWeb)
         );
     }
 
@@ -144,13 +144,13 @@ public sealed class AliasChecksTests
         view = With(WithAlias(view, "z", "", "db"), "db-check", "db", HealthStatus.Critical);
         Assert.Equal(
             new ProbeResult(HealthStatus.Critical, "Aliased check \"z\" failing: Aliased check \"db-check\" failing: "),
-            ResultOf(view, "a0", AliasOfWeb)
+            ComputeResult(view, "a0", AliasOfWeb)
         );
     }
 
-    private static ProbeResult ResultOf(LocalView view, string id, CheckType type) =>
+    private static ProbeResult ComputeResult(LocalView view, string id, CheckType type) =>
         AliasHealth
-            .ResultOf(view, id, type, AliasHealth.FailureOfNode(view, static _ => null), static _ => null)
+            .ComputeResult(view, id, type, AliasHealth.FailureOfNode(view, static _ => null), static _ => null)
             .Result;
 
     private static LocalView With(LocalView view, string id, string serviceId, string status) =>
@@ -172,9 +172,9 @@ public sealed class AliasChecksTests
     private static LocalView Updated(LocalView view) =>
         view
             .LiveChecks.Where(static entry => entry.Type is not null)
-            .Select(entry => (entry.Check.CheckID, Result: ResultOf(view, entry.Check.CheckID, entry.Type!)))
+            .Select(entry => (entry.Check.CheckID, Result: ComputeResult(view, entry.Check.CheckID, entry.Type!)))
             .Aggregate(view, static (rest, it) => WithResult(rest, it.CheckID, it.Result.Status, it.Result.Output));
 
-    private static ProbeResult StateOf(LocalView view, string id) =>
+    private static ProbeResult ReadState(LocalView view, string id) =>
         new(view.Check(id)!.Check.Status, view.Check(id)!.Check.Output);
 }

@@ -19,7 +19,7 @@ public sealed class AliasMemoryTests
 
         Assert.Equal(
             "down",
-            AliasHealth.ResultOf(new NodeHealth([check], new SortedSet<string>(StringComparer.Ordinal)), new()).Output
+            AliasHealth.ComputeResult(new NodeHealth([check], new SortedSet<string>(StringComparer.Ordinal)), new()).Output
         );
     }
 

@@ -42,11 +42,11 @@ public sealed class CheckRunnerTests : IDisposable
         {
             Start("c", EachSecond);
             await Task.Delay(TimeSpan.FromSeconds(1.5), _world);
-            Assert.Equal((HealthStatus.Passing, "ok"), StateOf("c"));
+            Assert.Equal((HealthStatus.Passing, "ok"), ReadState("c"));
 
             _probe.Find = static _ => new ProbeResult(HealthStatus.Critical, "no");
             await Task.Delay(TimeSpan.FromSeconds(1.5), _world);
-            Assert.Equal((HealthStatus.Critical, "no"), StateOf("c"));
+            Assert.Equal((HealthStatus.Critical, "no"), ReadState("c"));
         });
     }
 
@@ -101,8 +101,8 @@ public sealed class CheckRunnerTests : IDisposable
             Start("good", EachSecond);
             Start("bad", EachSecond with { Tcp = "h:2" });
             await Task.Delay(TimeSpan.FromSeconds(3), _world);
-            Assert.Equal((HealthStatus.Passing, "ok"), StateOf("good"));
-            Assert.Equal((HealthStatus.Critical, "broken"), StateOf("bad"));
+            Assert.Equal((HealthStatus.Passing, "ok"), ReadState("good"));
+            Assert.Equal((HealthStatus.Critical, "broken"), ReadState("bad"));
         });
     }
 
@@ -138,7 +138,7 @@ public sealed class CheckRunnerTests : IDisposable
             Assert.Equal(70, _probe.UnderWay);
             Start("c", EachSecond);
             await Task.Delay(TimeSpan.FromSeconds(2), _world);
-            Assert.Equal((HealthStatus.Passing, "ok"), StateOf("c"));
+            Assert.Equal((HealthStatus.Passing, "ok"), ReadState("c"));
         });
     }
 
@@ -158,10 +158,10 @@ public sealed class CheckRunnerTests : IDisposable
             Start("t", new CheckType { Ttl = GoDuration.FromSeconds(5) });
             Assert.True(_runner.TryReport("t", HealthStatus.Passing, "fine"));
             await Task.Delay(TimeSpan.FromSeconds(4.9), _world);
-            Assert.Equal((HealthStatus.Passing, "fine"), StateOf("t"));
+            Assert.Equal((HealthStatus.Passing, "fine"), ReadState("t"));
 
             await Task.Delay(TimeSpan.FromSeconds(0.2), _world);
-            Assert.Equal(HealthStatus.Critical, StateOf("t").Status);
+            Assert.Equal(HealthStatus.Critical, ReadState("t").Status);
         });
     }
 
@@ -173,12 +173,12 @@ public sealed class CheckRunnerTests : IDisposable
             Start("t", new CheckType { Ttl = GoDuration.FromSeconds(5) });
             Assert.True(_runner.TryReport("t", HealthStatus.Passing, "fine"));
             await Task.Delay(TimeSpan.FromSeconds(4), _world);
-            Assert.Equal((HealthStatus.Passing, "fine"), StateOf("t"));
+            Assert.Equal((HealthStatus.Passing, "fine"), ReadState("t"));
 
             await Task.Delay(TimeSpan.FromSeconds(2), _world);
             Assert.Equal(
                 (HealthStatus.Critical, "TTL expired (last output before timeout follows): fine"),
-                StateOf("t")
+                ReadState("t")
             );
         });
     }
@@ -193,13 +193,13 @@ public sealed class CheckRunnerTests : IDisposable
         {
             Start("t", new CheckType { Ttl = GoDuration.FromSeconds(1) });
             await Task.Delay(TimeSpan.FromSeconds(5), _world);
-            Assert.Equal((HealthStatus.Critical, "TTL expired"), StateOf("t"));
+            Assert.Equal((HealthStatus.Critical, "TTL expired"), ReadState("t"));
 
             Assert.True(_runner.TryReport("t", HealthStatus.Passing, "back"));
             await Task.Delay(TimeSpan.FromSeconds(0.9), _world);
-            Assert.Equal(HealthStatus.Passing, StateOf("t").Status);
+            Assert.Equal(HealthStatus.Passing, ReadState("t").Status);
             await Task.Delay(TimeSpan.FromSeconds(0.2), _world);
-            Assert.Equal(HealthStatus.Critical, StateOf("t").Status);
+            Assert.Equal(HealthStatus.Critical, ReadState("t").Status);
         });
     }
 
@@ -224,7 +224,7 @@ public sealed class CheckRunnerTests : IDisposable
             await Task.Delay(TimeSpan.FromSeconds(2), _world);
             Start("c", new CheckType { Ttl = GoDuration.FromSeconds(100) });
             await Task.Delay(TimeSpan.FromSeconds(5), _world);
-            Assert.Equal((HealthStatus.Critical, ""), StateOf("c"));
+            Assert.Equal((HealthStatus.Critical, ""), ReadState("c"));
         });
     }
 
@@ -261,7 +261,7 @@ public sealed class CheckRunnerTests : IDisposable
             _log.Logged = () => _runner.TryReport("c", HealthStatus.Passing, "alive");
             Start("c", new CheckType { Ttl = GoDuration.FromSeconds(10) });
             await Task.Delay(TimeSpan.FromSeconds(11), _world);
-            Assert.Equal((HealthStatus.Passing, "alive"), StateOf("c"));
+            Assert.Equal((HealthStatus.Passing, "alive"), ReadState("c"));
         });
 
     public void Dispose() => _log.Dispose();
@@ -293,7 +293,7 @@ public sealed class CheckRunnerTests : IDisposable
         _runner.Start(entry);
     }
 
-    private (string Status, string Output) StateOf(string id)
+    private (string Status, string Output) ReadState(string id)
     {
         var check = _local.View.Check(id)!.Check;
         return (check.Status, check.Output);

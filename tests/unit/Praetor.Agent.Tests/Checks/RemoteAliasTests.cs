@@ -68,16 +68,16 @@ public sealed class RemoteAliasTests : IServerLink
             Set("db-check", "db", HealthStatus.Critical);
             Add("a", "web");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal((HealthStatus.Passing, "All checks passing."), StateOf("a"));
+            Assert.Equal((HealthStatus.Passing, "All checks passing."), ReadState("a"));
 
             Set("web-check", "web", HealthStatus.Critical);
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal((HealthStatus.Critical, "Aliased check \"web-check\" failing: "), StateOf("a"));
+            Assert.Equal((HealthStatus.Critical, "Aliased check \"web-check\" failing: "), ReadState("a"));
 
             Set("web-check", "web", HealthStatus.Passing);
             Set("node", "", HealthStatus.Warning);
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal((HealthStatus.Warning, "Aliased check \"node\" failing: "), StateOf("a"));
+            Assert.Equal((HealthStatus.Warning, "Aliased check \"node\" failing: "), ReadState("a"));
         });
 
     /// <summary>Bug: a reload made an alias check pass while the critical check of its service was missing.</summary>
@@ -89,11 +89,11 @@ public sealed class RemoteAliasTests : IServerLink
             {
                 Add("a", "");
                 await Task.Delay(TimeSpan.FromSeconds(1), _world);
-                Assert.Equal(HealthStatus.Critical, StateOf("a").Status);
+                Assert.Equal(HealthStatus.Critical, ReadState("a").Status);
             }
 
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal(HealthStatus.Passing, StateOf("a").Status);
+            Assert.Equal(HealthStatus.Passing, ReadState("a").Status);
         });
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class RemoteAliasTests : IServerLink
         {
             Add("a", "web");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal((HealthStatus.Critical, "Service web could not be found on node other"), StateOf("a"));
+            Assert.Equal((HealthStatus.Critical, "Service web could not be found on node other"), ReadState("a"));
         });
 
     [Fact]
@@ -135,15 +135,15 @@ public sealed class RemoteAliasTests : IServerLink
             _fails = true;
             Set("node", "", HealthStatus.Warning);
             await Task.Delay(TimeSpan.FromMilliseconds(100), _world);
-            Assert.Equal(HealthStatus.Passing, StateOf("a").Status);
+            Assert.Equal(HealthStatus.Passing, ReadState("a").Status);
             await Task.Delay(TimeSpan.FromMinutes(10), _world);
-            Assert.Equal(HealthStatus.Critical, StateOf("a").Status);
+            Assert.Equal(HealthStatus.Critical, ReadState("a").Status);
 
             // The servers were restored from an older snapshot meanwhile.
             _fails = false;
             _index = 2;
             await Task.Delay(TimeSpan.FromMinutes(3), _world);
-            Assert.Equal(HealthStatus.Warning, StateOf("a").Status);
+            Assert.Equal(HealthStatus.Warning, ReadState("a").Status);
         });
 
     /// <summary>Bug: the removal of a dead node made the services that depend on it healthy.</summary>
@@ -154,8 +154,8 @@ public sealed class RemoteAliasTests : IServerLink
             _node = null;
             Add("a", "");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal(HealthStatus.Critical, StateOf("a").Status);
-            Assert.StartsWith("Node other does not exist", StateOf("a").Output, StringComparison.Ordinal);
+            Assert.Equal(HealthStatus.Critical, ReadState("a").Status);
+            Assert.StartsWith("Node other does not exist", ReadState("a").Output, StringComparison.Ordinal);
         });
 
     /// <summary>Bug: the service of the other node was looked for on this one.</summary>
@@ -167,11 +167,11 @@ public sealed class RemoteAliasTests : IServerLink
             Add("inner", "web");
             Add("a", "", node: "own");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal(HealthStatus.Passing, StateOf("a").Status);
+            Assert.Equal(HealthStatus.Passing, ReadState("a").Status);
 
             Set("web-check", "web", HealthStatus.Warning);
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal(HealthStatus.Warning, StateOf("a").Status);
+            Assert.Equal(HealthStatus.Warning, ReadState("a").Status);
         });
 
     /// <summary>Bug: between two nodes that alias each other it grew with every write.</summary>
@@ -183,7 +183,7 @@ public sealed class RemoteAliasTests : IServerLink
             _checks[0] = _checks[0] with { Output = new string('a', 100_000) };
             Add("a", "");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.InRange(StateOf("a").Output.Length, 16_000, 17_000);
+            Assert.InRange(ReadState("a").Output.Length, 16_000, 17_000);
         });
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -248,7 +248,7 @@ public sealed class RemoteAliasTests : IServerLink
             )
         );
 
-    private (string Status, string Output) StateOf(string id) =>
+    private (string Status, string Output) ReadState(string id) =>
         (_local.View.Check(id)!.Check.Status, _local.View.Check(id)!.Check.Output);
 
     private void Run(Func<Task> test) =>

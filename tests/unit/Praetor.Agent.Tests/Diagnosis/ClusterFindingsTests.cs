@@ -29,7 +29,7 @@ public sealed class ClusterFindingsTests
     {
         var status = Cluster(voters, (it, place) => place < voters - down ? it : it with { Failure = "refused" });
 
-        Assert.Equal(kinds, KindsOf(status with { VotersExpected = expected }));
+        Assert.Equal(kinds, FormatKinds(status with { VotersExpected = expected }));
     }
 
     /// <summary>
@@ -62,8 +62,8 @@ public sealed class ClusterFindingsTests
     {
         var status = WithLeaderReport(new() { MissingSettings = [OwnReport.AgentTokenSetting] });
 
-        Assert.Equal("warning agent-token", KindsOf(status));
-        Assert.EndsWith(": s0", ClusterFindings.Of(status)[0].Problem, StringComparison.Ordinal);
+        Assert.Equal("warning agent-token", FormatKinds(status));
+        Assert.EndsWith(": s0", ClusterFindings.Examine(status)[0].Problem, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class ClusterFindingsTests
     {
         var missing = new AgentProblem { Kind = AgentProblem.DnsTokenMissing, Node = "b" };
 
-        var findings = ProblemFindings.Of([
+        var findings = ProblemFindings.FromProblems([
             missing,
             missing with
             {
@@ -96,7 +96,7 @@ public sealed class ClusterFindingsTests
             (it, place) => it with { Leader = hasLeader && place == 0, Failure = place == 2 ? "refused" : "" }
         );
 
-        var down = Assert.Single(ClusterFindings.Of(status), static it => it.Kind == "server-down");
+        var down = Assert.Single(ClusterFindings.Examine(status), static it => it.Kind == "server-down");
 
         Assert.Equal(hasLeader, down.Remedy.Contains("remove-peer", StringComparison.Ordinal));
     }
@@ -110,7 +110,7 @@ public sealed class ClusterFindingsTests
         var status = Cluster(3, static (it, place) => place == 2 ? it with { Failure = "closed" } : it);
         var client = new AgentStatus { Report = new() { Certificates = [new() { Status = certificate }] } };
 
-        Assert.Equal(kinds, KindsOf(status with { Agents = [.. status.Agents ?? [], client] }));
+        Assert.Equal(kinds, FormatKinds(status with { Agents = [.. status.Agents ?? [], client] }));
     }
 
     [Theory]
@@ -125,7 +125,7 @@ public sealed class ClusterFindingsTests
     ) =>
         Assert.Equal(
             kinds,
-            KindsOf(WithLeaderReport(new() { DiskBytes = mebibytes << 20, DiskBytesFree = freeMebibytes << 20 }))
+            FormatKinds(WithLeaderReport(new() { DiskBytes = mebibytes << 20, DiskBytesFree = freeMebibytes << 20 }))
         );
 
     [Theory]
@@ -134,7 +134,7 @@ public sealed class ClusterFindingsTests
     [InlineData(99, 100, "critical state-quota")]
     [InlineData(99, 0, "")]
     public void State_is_compared_with_the_quota_of_the_leader(long size, long quota, string kinds) =>
-        Assert.Equal(kinds, KindsOf(WithLeaderReport(new() { StateBytes = size, StateQuotaBytes = quota })));
+        Assert.Equal(kinds, FormatKinds(WithLeaderReport(new() { StateBytes = size, StateQuotaBytes = quota })));
 
     [Fact]
     public void Overload_is_reported_with_its_reason_and_its_clients()
@@ -151,20 +151,20 @@ public sealed class ClusterFindingsTests
             }
         );
 
-        Assert.Equal("warning memory, warning overload", KindsOf(status));
-        Assert.Matches("3 requests .queue_timeout.*10.0.0.7", ClusterFindings.Of(status)[1].Problem);
+        Assert.Equal("warning memory, warning overload", FormatKinds(status));
+        Assert.Matches("3 requests .queue_timeout.*10.0.0.7", ClusterFindings.Examine(status)[1].Problem);
     }
 
     [Fact]
     public void Paused_backups_are_not_also_reported_as_missing() =>
         Assert.Equal(
             "warning backups-paused",
-            KindsOf(WithLeaderReport(new() { BackupsPaused = true, BackupInterval = GoDuration.FromSeconds(3600) }))
+            FormatKinds(WithLeaderReport(new() { BackupsPaused = true, BackupInterval = GoDuration.FromSeconds(3600) }))
         );
 
     [Fact]
     public void Recovery_key_for_another_CA_is_reported() =>
-        Assert.Equal("warning recovery-key", KindsOf(WithLeaderReport(new() { RecoveryKeyUnusable = true })));
+        Assert.Equal("warning recovery-key", FormatKinds(WithLeaderReport(new() { RecoveryKeyUnusable = true })));
 
     [Theory]
     [InlineData(120, "")]
@@ -180,7 +180,7 @@ public sealed class ClusterFindingsTests
             BackupInterval = GoDuration.FromSeconds(3600),
         };
 
-        Assert.Equal(kinds, KindsOf(WithLeaderReport(report)));
+        Assert.Equal(kinds, FormatKinds(WithLeaderReport(report)));
     }
 
     /// <summary>Bug: a failing backup was reported only after two intervals, and without its error.</summary>
@@ -188,7 +188,7 @@ public sealed class ClusterFindingsTests
     public void Failed_backup_is_reported_with_its_error() =>
         Assert.Equal(
             "The last backup on s0 has failed: disk full",
-            Assert.Single(ClusterFindings.Of(WithLeaderReport(new() { BackupFailure = "disk full" }))).Problem
+            Assert.Single(ClusterFindings.Examine(WithLeaderReport(new() { BackupFailure = "disk full" }))).Problem
         );
 
     /// <summary>Bug: a cluster was called healthy while the disk of a follower hung.</summary>
@@ -196,7 +196,7 @@ public sealed class ClusterFindingsTests
     public void Server_that_responds_but_falls_behind_does_not_count_for_the_quorum() =>
         Assert.Equal(
             "warning quorum, warning server-behind",
-            KindsOf(Cluster(3, static (it, place) => place == 2 ? it with { EntriesBehind = 1500 } : it))
+            FormatKinds(Cluster(3, static (it, place) => place == 2 ? it with { EntriesBehind = 1500 } : it))
         );
 
     [Fact]
@@ -212,7 +212,7 @@ public sealed class ClusterFindingsTests
                 }
         );
 
-        Assert.Equal("critical split-brain, critical no-leader", KindsOf(status));
+        Assert.Equal("critical split-brain, critical no-leader", FormatKinds(status));
     }
 
     [Fact]
@@ -227,7 +227,7 @@ public sealed class ClusterFindingsTests
                 }
         );
 
-        Assert.Equal("critical split-brain", KindsOf(status));
+        Assert.Equal("critical split-brain", FormatKinds(status));
     }
 
     [Fact]
@@ -238,7 +238,7 @@ public sealed class ClusterFindingsTests
             static (it, place) => it with { ClockOffset = GoDuration.FromSeconds(place == 0 ? 0 : 90) }
         );
 
-        Assert.Equal("The clock of s0 is 90 s behind the others", Assert.Single(ClusterFindings.Of(status)).Problem);
+        Assert.Equal("The clock of s0 is 90 s behind the others", Assert.Single(ClusterFindings.Examine(status)).Problem);
     }
 
     [Theory]
@@ -253,7 +253,7 @@ public sealed class ClusterFindingsTests
 
         Assert.Equal(
             GoDuration.FromSeconds(offsetSeconds),
-            ClusterSurvey.OffsetOf(report, Now, TimeSpan.FromSeconds(5))
+            ClusterSurvey.ComputeClockOffset(report, Now, TimeSpan.FromSeconds(5))
         );
     }
 
@@ -275,6 +275,6 @@ public sealed class ClusterFindingsTests
         return new ClusterStatus { Voters = voters, Agents = [.. servers.Select(change)] };
     }
 
-    private static string KindsOf(ClusterStatus status) =>
-        string.Join(", ", ClusterFindings.Of(status).Select(static it => $"{it.Severity} {it.Kind}"));
+    private static string FormatKinds(ClusterStatus status) =>
+        string.Join(", ", ClusterFindings.Examine(status).Select(static it => $"{it.Severity} {it.Kind}"));
 }

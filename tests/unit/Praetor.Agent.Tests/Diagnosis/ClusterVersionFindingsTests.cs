@@ -10,16 +10,16 @@ public sealed class ClusterVersionFindingsTests
 {
     private static readonly SerfMember[] Clients =
     [
-        Members.Of("new", Members.Agent("1", build: Release.BuildTag)),
-        Members.Of("old", Members.Agent("2")),
-        Members.Of("gone", Members.Agent("3"), MemberStatus.Left),
+        Members.Create("new", Members.Agent("1", build: Release.BuildTag)),
+        Members.Create("old", Members.Agent("2")),
+        Members.Create("gone", Members.Agent("3"), MemberStatus.Left),
     ];
 
     [Fact]
     public void Running_agents_below_the_cluster_version_are_named() =>
         Assert.EndsWith(
             ": old",
-            Assert.Single(ClusterVersionFindings.Of(new() { Version = 1 }, Clients)).Problem,
+            Assert.Single(ClusterVersionFindings.Examine(new() { Version = 1 }, Clients)).Problem,
             StringComparison.Ordinal
         );
 
@@ -27,6 +27,6 @@ public sealed class ClusterVersionFindingsTests
     public void Outdated_server_and_version_hold_are_reported() =>
         Assert.Equal(
             ["server-too-old", "version-held"],
-            ClusterVersionFindings.Of(new() { Held = true, Conflicts = ["s1"] }, Clients).Select(static it => it.Kind)
+            ClusterVersionFindings.Examine(new() { Held = true, Conflicts = ["s1"] }, Clients).Select(static it => it.Kind)
         );
 }

@@ -24,7 +24,7 @@ public sealed class StatusMetricsTests
 
         Assert.Equal(
             ["""{datacenter="dc1",kind="new",severity="warning",service_name="api",source="web"} 2"""],
-            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty))
+            FindSeries("findings", StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty))
         );
     }
 
@@ -44,8 +44,8 @@ public sealed class StatusMetricsTests
 
         var text = StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty);
 
-        Assert.Equal(["""{datacenter="dc1"} 0"""], SeriesOf("has_leader", text));
-        Assert.Equal(["""{datacenter="dc1",kind="disk"} 1"""], SeriesOf("findings", text));
+        Assert.Equal(["""{datacenter="dc1"} 0"""], FindSeries("has_leader", text));
+        Assert.Equal(["""{datacenter="dc1",kind="disk"} 1"""], FindSeries("findings", text));
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class StatusMetricsTests
                 $$"""{datacenter="dc1",service_name="{{longest}}"} 2""",
                 "{datacenter=\"dc1\",service_name=\"\ufffd\"} 2",
             ],
-            SeriesOf("findings", StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty))
+            FindSeries("findings", StatusMetrics.Format(status, CatalogSummary.Empty, CallTotalsReply.Empty))
         );
     }
 
@@ -96,9 +96,9 @@ public sealed class StatusMetricsTests
                 """{datacenter="dc1",service_name="api",status="critical"} 1""",
                 """{datacenter="dc1",service_name="api",status="maintenance"} 0""",
             ],
-            SeriesOf("service_instances", text)
+            FindSeries("service_instances", text)
         );
-        Assert.Equal(["""{datacenter="dc1"} 7"""], SeriesOf("services_omitted", text));
+        Assert.Equal(["""{datacenter="dc1"} 7"""], FindSeries("services_omitted", text));
     }
 
     [Fact]
@@ -116,16 +116,16 @@ public sealed class StatusMetricsTests
 
         var text = StatusMetrics.Format(Healthy, CatalogSummary.Empty, new() { Totals = [total], Omitted = 1 });
 
-        Assert.Equal(7, SeriesOf("mesh_calls_total", text).Count());
-        Assert.Contains($"{Labels}\",outcome=\"timeout\"}} 2", SeriesOf("mesh_calls_total", text));
-        Assert.Contains($"{Labels}\",le=\"20\"}} 4", SeriesOf("mesh_response_seconds_bucket", text));
-        Assert.Contains($"{Labels}\",le=\"+Inf\"}} 5", SeriesOf("mesh_response_seconds_bucket", text));
-        Assert.Equal([$"{Labels}\"}} 5"], SeriesOf("mesh_response_seconds_count", text));
-        Assert.Equal([$"{Labels}\"}} 30.5"], SeriesOf("mesh_response_seconds_sum", text));
-        Assert.Equal(["""{datacenter="dc1"} 1"""], SeriesOf("mesh_pairs_omitted", text));
+        Assert.Equal(7, FindSeries("mesh_calls_total", text).Count());
+        Assert.Contains($"{Labels}\",outcome=\"timeout\"}} 2", FindSeries("mesh_calls_total", text));
+        Assert.Contains($"{Labels}\",le=\"20\"}} 4", FindSeries("mesh_response_seconds_bucket", text));
+        Assert.Contains($"{Labels}\",le=\"+Inf\"}} 5", FindSeries("mesh_response_seconds_bucket", text));
+        Assert.Equal([$"{Labels}\"}} 5"], FindSeries("mesh_response_seconds_count", text));
+        Assert.Equal([$"{Labels}\"}} 30.5"], FindSeries("mesh_response_seconds_sum", text));
+        Assert.Equal(["""{datacenter="dc1"} 1"""], FindSeries("mesh_pairs_omitted", text));
     }
 
-    private static IEnumerable<string> SeriesOf(string name, string text) =>
+    private static IEnumerable<string> FindSeries(string name, string text) =>
         from line in text.Split('\n')
         where line.StartsWith($"praetor_{name}{{", StringComparison.Ordinal)
         select line[$"praetor_{name}".Length..];

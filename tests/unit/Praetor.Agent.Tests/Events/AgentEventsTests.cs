@@ -197,7 +197,7 @@ public sealed class AgentEventsTests : IServerLink, IDisposable
         {
             Tell(new UserEvent { Name = "deploy" });
             var seen = await ListAsync("deploy", 0);
-            var waiting = ListAsync("deploy", EventIndex.Of(seen), seconds: 60);
+            var waiting = ListAsync("deploy", EventIndex.Compute(seen), seconds: 60);
 
             await PassAsync(1);
             Tell(new UserEvent { Name = "other" });
@@ -241,8 +241,8 @@ public sealed class AgentEventsTests : IServerLink, IDisposable
     [InlineData("none", 1)]
     public void The_index_is_made_of_the_last_events_UUID(string id, ulong index)
     {
-        Assert.Equal(index, EventIndex.Of([new UserEvent { ID = "other" }, new UserEvent { ID = id }]));
-        Assert.Equal(1UL, EventIndex.Of([]));
+        Assert.Equal(index, EventIndex.Compute([new UserEvent { ID = "other" }, new UserEvent { ID = id }]));
+        Assert.Equal(1UL, EventIndex.Compute([]));
     }
 
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

@@ -280,14 +280,14 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         if (request is CASignRequest sign)
         {
             _rejected += _rejection is null ? 0 : 1;
-            return _rejection ?? RpcResult.Success((TReply)(object)Sign(_issuer.RequestOf(sign.CSR)));
+            return _rejection ?? RpcResult.Success((TReply)(object)Sign(_issuer.ParseRequest(sign.CSR)));
         }
 
         var root = new CARoot
         {
             ID = _rootIds[0],
             Active = true,
-            SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded,
+            SigningKeyID = _issuer.DerivePublicKey(_signingKey).Encoded,
         };
         return (TReply)
             (object)

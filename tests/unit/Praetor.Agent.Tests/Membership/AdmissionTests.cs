@@ -12,33 +12,33 @@ public sealed class AdmissionTests
     [Fact]
     public void Agents_of_another_datacenter_are_not_joined()
     {
-        Assert.Null(Lan.Validate([Members.Of("a", Members.Agent("id-a"))]));
+        Assert.Null(Lan.Validate([Members.Create("a", Members.Agent("id-a"))]));
         Assert.Equal(
             "Member 'b' part of wrong datacenter 'dc2'",
-            Lan.Validate([Members.Of("a", Members.Agent("id-a")), Members.Of("b", Members.Agent("id-b", "dc2"))])
+            Lan.Validate([Members.Create("a", Members.Agent("id-a")), Members.Create("b", Members.Agent("id-b", "dc2"))])
         );
-        Assert.False(Lan.Admits(Members.Of("b", Members.Agent("id-b", ""))));
+        Assert.False(Lan.Admits(Members.Create("b", Members.Agent("id-b", ""))));
     }
 
     [Fact]
     public void Member_that_is_not_an_agent_of_Consul_is_admitted() =>
-        Assert.True(Lan.Admits(Members.Of("serf", new SortedList<string, string> { ["dc"] = "dc2" })));
+        Assert.True(Lan.Admits(Members.Create("serf", new SortedList<string, string> { ["dc"] = "dc2" })));
 
     [Fact]
     public void Other_member_with_the_ID_of_this_agent_is_rejected()
     {
         Assert.Equal(
             "Member 'a' has conflicting node ID 'ID-SELF' with this agent's ID",
-            Lan.Validate([Members.Of("a", Members.Agent("ID-SELF"))])
+            Lan.Validate([Members.Create("a", Members.Agent("ID-SELF"))])
         );
-        Assert.Null(Lan.Validate([Members.Of("self", Members.Agent("id-self"))]));
+        Assert.Null(Lan.Validate([Members.Create("self", Members.Agent("id-self"))]));
     }
 
     [Fact]
     public void Two_members_with_the_same_ID_are_rejected() =>
         Assert.Equal(
             "Member 'b' has conflicting node ID 'id' with member 'a'",
-            Lan.Validate([Members.Of("a", Members.Agent("id")), Members.Of("b", Members.Agent("id"))])
+            Lan.Validate([Members.Create("a", Members.Agent("id")), Members.Create("b", Members.Agent("id"))])
         );
 
     [Theory]
@@ -52,9 +52,9 @@ public sealed class AdmissionTests
     ) =>
         Assert.Null(
             Lan.Validate([
-                Members.Of("a", Members.Agent("id", build: build), status),
-                Members.Of("b", Members.Agent("id", build: build), status),
-                Members.Of("c", Members.Agent("id-self", build: build), status),
+                Members.Create("a", Members.Agent("id", build: build), status),
+                Members.Create("b", Members.Agent("id", build: build), status),
+                Members.Create("c", Members.Agent("id-self", build: build), status),
             ])
         );
 
@@ -77,7 +77,7 @@ public sealed class AdmissionTests
             tags["build"] = build;
         }
 
-        var member = Members.Of("m.dc2", tags);
+        var member = Members.Create("m.dc2", tags);
         Assert.Equal(isOne, WanAdmission.Admits(member));
         Assert.Equal(isOne ? null : "Member 'm.dc2' is not a server", WanAdmission.Validate([member]));
     }

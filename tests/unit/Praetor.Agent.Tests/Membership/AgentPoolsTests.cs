@@ -93,7 +93,7 @@ public sealed class AgentPoolsTests
         await wanOther.StopAsync();
         await world.UntilAsync(
             "the others have failed",
-            () => lan.StatusOf(lanOther) == MemberStatus.Failed && wan.StatusOf(wanOther) == MemberStatus.Failed
+            () => lan.FindStatus(lanOther) == MemberStatus.Failed && wan.FindStatus(wanOther) == MemberStatus.Failed
         );
         return (lan, wan);
     }

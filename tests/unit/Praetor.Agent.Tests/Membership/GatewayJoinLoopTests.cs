@@ -21,7 +21,7 @@ public sealed class GatewayJoinLoopTests
     [InlineData(":443", null)]
     [InlineData("", null)]
     public void Gateway_is_a_host_with_or_without_a_port(string text, string? expected) =>
-        Assert.Equal(expected, GatewayJoinLoop.AddressOf(text) is { } it ? $"{it.Host} {it.Port}" : null);
+        Assert.Equal(expected, GatewayJoinLoop.ParseAddress(text) is { } it ? $"{it.Host} {it.Port}" : null);
 
     [Fact]
     public void Secondary_joins_the_primary_once_it_is_reachable_and_then_each_datacenter_with_known_gateways() =>

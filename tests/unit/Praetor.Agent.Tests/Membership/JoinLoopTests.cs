@@ -106,7 +106,7 @@ public sealed class JoinLoopTests : IDisposable
         {
             var members = await world.StartPoolAsync(2);
             var agent = members[0];
-            var loop = LoopOf(agent, new JoinSettings([At(3)], Pause, AttemptsMax: 1));
+            var loop = CreateLoop(agent, new JoinSettings([At(3)], Pause, AttemptsMax: 1));
             agent.Run("rejoin", stopping => loop.RejoinAsync(() => agent.Alive == 1, stopping));
             await world.PassAsync(TimeSpan.FromMinutes(2));
             Assert.Empty(_log.Lines);
@@ -124,7 +124,7 @@ public sealed class JoinLoopTests : IDisposable
         _world.Run(async world =>
         {
             var agent = (await world.StartPoolAsync(2))[0];
-            var loop = LoopOf(agent, new JoinSettings([At(2)], Pause, 0));
+            var loop = CreateLoop(agent, new JoinSettings([At(2)], Pause, 0));
             agent.Run("rejoin", stopping => loop.RejoinAsync(static () => true, stopping));
 
             await agent.Pool.LeaveAsync(CancellationToken.None);
@@ -138,9 +138,9 @@ public sealed class JoinLoopTests : IDisposable
     private static string At(int number) => $"10.0.0.{number}:7946";
 
     private Task RunAsync(PoolMember member, JoinSettings settings) =>
-        LoopOf(member, settings).RunAsync(CancellationToken.None);
+        CreateLoop(member, settings).RunAsync(CancellationToken.None);
 
-    private JoinLoop LoopOf(PoolMember member, JoinSettings settings) =>
+    private JoinLoop CreateLoop(PoolMember member, JoinSettings settings) =>
         new(
             member.Pool,
             "LAN",

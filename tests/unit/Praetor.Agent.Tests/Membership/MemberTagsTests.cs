@@ -64,7 +64,7 @@ public sealed class MemberTagsTests
         var lan = new LanAdmission("dc1", "x", "other-id");
         foreach (var (pool, tags) in Captured)
         {
-            var member = Members.Of("m", tags);
+            var member = Members.Create("m", tags);
             Assert.True(pool == "lan" ? lan.Admits(member) : WanAdmission.Admits(member), string.Join(' ', tags));
         }
     }

@@ -6,7 +6,7 @@ namespace Praetor.Agent.Tests.Membership;
 /// <summary>Members to be evaluated.</summary>
 internal static class Members
 {
-    public static SerfMember Of(
+    public static SerfMember Create(
         string name,
         IReadOnlyDictionary<string, string> tags,
         MemberStatus status = MemberStatus.Alive

@@ -14,7 +14,7 @@ public sealed class PoolSettingsTests
     [Fact]
     public void Pools_default_to_the_LAN_and_WAN_profiles()
     {
-        var (lan, wan) = Of("");
+        var (lan, wan) = BuildOptions("");
 
         Assert.Equal(SwimProfile.Lan, lan.Member.Profile);
         Assert.Equal(SwimProfile.Wan, wan.Member.Profile);
@@ -46,10 +46,10 @@ public sealed class PoolSettingsTests
             RetransmitMultiplier = 7,
         };
 
-        var (lan, wan) = Of($"gossip_lan {{ {Pace} }}");
+        var (lan, wan) = BuildOptions($"gossip_lan {{ {Pace} }}");
         Assert.Equal((paced, SwimProfile.Wan), (lan.Member.Profile, wan.Member.Profile));
 
-        (lan, wan) = Of($"gossip_wan {{ {Pace} }}");
+        (lan, wan) = BuildOptions($"gossip_wan {{ {Pace} }}");
         Assert.Equal(SwimProfile.Lan, lan.Member.Profile);
         Assert.Equal(
             (5, TimeSpan.FromMilliseconds(11), TimeSpan.FromMilliseconds(12), TimeSpan.FromMilliseconds(13), 6, 7),
@@ -76,7 +76,7 @@ public sealed class PoolSettingsTests
     [InlineData("", "-serf-wan-port=2", "s1 10.0.0.7:8301, s1.dc1 10.0.0.7:2")]
     public void Pools_advertise_the_configured_name_and_address(string text, string flag, string told)
     {
-        var (lan, wan) = Of(text, flag);
+        var (lan, wan) = BuildOptions(text, flag);
 
         Assert.Equal(told, $"{lan.Member.Name} {lan.Member.Address}, {wan.Member.Name} {wan.Member.Address}");
         Assert.Equal((lan.Member.Address.Port, wan.Member.Address.Port), (lan.DefaultPort, wan.DefaultPort));
@@ -96,22 +96,22 @@ public sealed class PoolSettingsTests
     [Fact]
     public void Reconnect_timeout_is_configured_separately_for_each_pool()
     {
-        var (lan, wan) = Of("""reconnect_timeout = "9h", reconnect_timeout_wan = "8h" """);
+        var (lan, wan) = BuildOptions("""reconnect_timeout = "9h", reconnect_timeout_wan = "8h" """);
 
         Assert.Equal(TimeSpan.FromHours(9), lan.Member.ReconnectTimeout);
         Assert.Equal(TimeSpan.FromHours(8), wan.Member.ReconnectTimeout);
         var tags = Members.Agent("id");
-        Assert.Null(lan.Member.ReconnectTimeoutOf!(Members.Of("a", tags))); // Consul's tag for it is known.
+        Assert.Null(lan.Member.FindReconnectTimeout!(Members.Create("a", tags))); // Consul's tag for it is known.
         tags["rc_tm"] = "24h0m0s";
-        Assert.Equal(TimeSpan.FromHours(24), lan.Member.ReconnectTimeoutOf!(Members.Of("a", tags)));
+        Assert.Equal(TimeSpan.FromHours(24), lan.Member.FindReconnectTimeout!(Members.Create("a", tags)));
         tags["rc_tm"] = "soon";
-        Assert.Null(lan.Member.ReconnectTimeoutOf!(Members.Of("a", tags)));
+        Assert.Null(lan.Member.FindReconnectTimeout!(Members.Create("a", tags)));
     }
 
     [Fact]
     public void Allowed_networks_are_configured_separately_for_each_pool()
     {
-        var (lan, wan) = Of("", "-serf-lan-allowed-cidrs=10.0.0.0/8", "-serf-wan-allowed-cidrs=192.168.0.0/16");
+        var (lan, wan) = BuildOptions("", "-serf-lan-allowed-cidrs=10.0.0.0/8", "-serf-wan-allowed-cidrs=192.168.0.0/16");
 
         Assert.Equal("10.0.0.0/8", $"{Assert.Single(lan.AllowedNetworks)}");
         Assert.Equal("192.168.0.0/16", $"{Assert.Single(wan.AllowedNetworks)}");
@@ -141,12 +141,12 @@ public sealed class PoolSettingsTests
     [Fact]
     public void Rejoin_coordinates_and_dev_mode_reach_the_pool_options()
     {
-        var (lan, wan) = Of("disable_coordinates = true", "-rejoin");
+        var (lan, wan) = BuildOptions("disable_coordinates = true", "-rejoin");
         Assert.True(lan.RejoinsAfterLeave && wan.RejoinsAfterLeave);
-        Assert.True(Of("disable_coordinates = true", "-server").Item1.Member.HasCoordinates);
-        Assert.False(Of("disable_coordinates = true", "-server=false").Item1.Member.HasCoordinates);
+        Assert.True(BuildOptions("disable_coordinates = true", "-server").Item1.Member.HasCoordinates);
+        Assert.False(BuildOptions("disable_coordinates = true", "-server=false").Item1.Member.HasCoordinates);
 
-        (lan, wan) = Of("", "-dev");
+        (lan, wan) = BuildOptions("", "-dev");
         Assert.Null(lan.SnapshotPath ?? wan.SnapshotPath);
         Assert.Equal(TimeSpan.FromMilliseconds(100), lan.Member.Profile.ProbeInterval);
     }
@@ -176,7 +176,7 @@ public sealed class PoolSettingsTests
         (IReadOnlyList<string> Addresses, string Pause, int Max) other
     ) => one.Addresses.SequenceEqual(other.Addresses) && (one.Pause, one.Max) == (other.Pause, other.Max);
 
-    private static (PoolOptions Lan, PoolOptions Wan) Of(string text, params string[] flags)
+    private static (PoolOptions Lan, PoolOptions Wan) BuildOptions(string text, params string[] flags)
     {
         AgentConfig config = AgentConfigs.Server(text, flags);
         return (

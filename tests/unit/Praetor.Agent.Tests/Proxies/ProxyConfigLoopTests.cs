@@ -50,12 +50,12 @@ public sealed class ProxyConfigLoopTests : IServerLink
             Add("web-sidecar", "web");
             Assert.True(_local.View.AwaitsCentralConfig);
             await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
-            Assert.Equal("http", ProtocolOf("web-sidecar"));
+            Assert.Equal("http", ReadProtocol("web-sidecar"));
 
             _local.Change(static view => view.With(view.Services["web-sidecar"] with { IsInSync = true }));
             Change("grpc");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Equal("grpc", ProtocolOf("web-sidecar"));
+            Assert.Equal("grpc", ReadProtocol("web-sidecar"));
             Assert.Equal(["web-sidecar"], _local.View.UnsyncedServices);
         });
 
@@ -92,7 +92,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
             Add("two", "web", config);
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
 
-            Assert.Equal(("http", "tcp"), (ProtocolOf("one"), ProtocolOf("two")));
+            Assert.Equal(("http", "tcp"), (ReadProtocol("one"), ReadProtocol("two")));
         });
 
     /// <summary>Bug: the queries of one service had one hash, so each was compared with all others.</summary>
@@ -117,7 +117,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
 
             _error = null;
             await Task.Delay(TimeSpan.FromMinutes(1), _world);
-            Assert.Equal("http", ProtocolOf("web-sidecar"));
+            Assert.Equal("http", ReadProtocol("web-sidecar"));
         });
 
     [Fact]
@@ -128,7 +128,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
             Add("web-sidecar", "web");
             await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
             Assert.False(_local.View.AwaitsCentralConfig);
-            Assert.Null(ProtocolOf("web-sidecar"));
+            Assert.Null(ReadProtocol("web-sidecar"));
         });
 
     [Fact]
@@ -151,8 +151,8 @@ public sealed class ProxyConfigLoopTests : IServerLink
             IsServer = false,
         };
 
-        Assert.Null(SyncPlan.StepOf(PendingSync.OfService("web-sidecar"), view, node, tokens));
-        Assert.Null(SyncPlan.StepOf(PendingSync.OfCheck("c"), view, node, tokens));
+        Assert.Null(SyncPlan.PlanStep(PendingSync.ForService("web-sidecar"), view, node, tokens));
+        Assert.Null(SyncPlan.PlanStep(PendingSync.ForCheck("c"), view, node, tokens));
     }
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -214,7 +214,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
         );
     }
 
-    private object? ProtocolOf(string id) =>
+    private object? ReadProtocol(string id) =>
         _local.View.Service(id)?.Service.Proxy.Config?.GetValueOrDefault("protocol");
 
     private void Run(Func<Task> test) =>

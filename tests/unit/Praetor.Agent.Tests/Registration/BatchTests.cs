@@ -35,7 +35,7 @@ public sealed class BatchTests
     {
         foreach (var seed in TestSeeds.Range(0, 100))
         {
-            Assert.Equal(OutcomeOf(seed, isAtOnce: false), OutcomeOf(seed, isAtOnce: true));
+            Assert.Equal(RunScenario(seed, isAtOnce: false), RunScenario(seed, isAtOnce: true));
         }
     }
 
@@ -109,7 +109,7 @@ public sealed class BatchTests
     /// <summary>
     /// The responses to random requests that compete for IDs and ports, and the state before and after a restart.
     /// </summary>
-    private static List<string?> OutcomeOf(int seed, bool isAtOnce)
+    private static List<string?> RunScenario(int seed, bool isAtOnce)
     {
         var random = new Random(seed);
         var disk = new SimDisk(random);

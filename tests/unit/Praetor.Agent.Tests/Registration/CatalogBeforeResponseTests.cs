@@ -68,7 +68,7 @@ public sealed class CatalogBeforeResponseTests
             await registrar.SetNodeMaintenanceAsync(false, "", "", CancellationToken.None);
             Assert.False(_catalog.Checks.ContainsKey(Maintenance.NodeCheckId));
             await registrar.SetServiceMaintenanceAsync("web", true, "", "", CancellationToken.None);
-            Assert.True(_catalog.Checks.ContainsKey(Maintenance.CheckIdOf("web")));
+            Assert.True(_catalog.Checks.ContainsKey(Maintenance.FormatCheckId("web")));
 
             Assert.Null(await registrar.DeregisterServiceAsync("web", CancellationToken.None));
             Assert.Empty(_catalog.Services);
@@ -166,7 +166,7 @@ public sealed class CatalogBeforeResponseTests
                     .Load("-dev", "-config-file=a.hcl")
                     .Config!;
                 await using var pools = new AgentPools(
-                    LonePool.Of("alpha", MemberTags.InDatacenter(config, NodeId), _world),
+                    LonePool.Create("alpha", MemberTags.InDatacenter(config, NodeId), _world),
                     Wan: null
                 );
                 var agent = new LocalAgent(

@@ -59,14 +59,14 @@ public sealed class RemoteCheckTests
         Func<RegistrationPermissions, RegistrationFault?> register
     )
     {
-        var fault = register(PermissionsOf(writableNode: "other", isRemote: true));
+        var fault = register(BuildPermissions(writableNode: "other", isRemote: true));
 
         Assert.Equal(needsNodeWrite ? RegistrationFaultKind.Denied : null, fault?.Kind);
-        Assert.Null(register(PermissionsOf(writableNode: "s1", isRemote: true)));
-        Assert.Null(register(PermissionsOf(writableNode: "other", isRemote: false)));
+        Assert.Null(register(BuildPermissions(writableNode: "s1", isRemote: true)));
+        Assert.Null(register(BuildPermissions(writableNode: "other", isRemote: false)));
     }
 
-    private static RegistrationPermissions PermissionsOf(string writableNode, bool isRemote)
+    private static RegistrationPermissions BuildPermissions(string writableNode, bool isRemote)
     {
         var policy = $$"""
             service "blog" { policy = "write" }

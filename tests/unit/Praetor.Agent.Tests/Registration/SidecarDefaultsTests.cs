@@ -19,7 +19,7 @@ public sealed class SidecarDefaultsTests
     [InlineData("10.9.0.3", "10.9.0.3")]
     public void Sidecar_and_its_check_inherit_the_address(string own, string expected)
     {
-        var sidecar = Sidecars.DefinitionOf(Web, new() { Address = own }, 21000);
+        var sidecar = Sidecars.BuildDefinition(Web, new() { Address = own }, 21000);
 
         Assert.Equal(expected, sidecar.Address);
         Assert.Equal($"{expected}:21000", sidecar.Checks?[0].Tcp);
@@ -29,7 +29,7 @@ public sealed class SidecarDefaultsTests
     [Fact]
     public void Sidecar_forwards_to_the_socket_of_its_service()
     {
-        var proxy = Sidecars.DefinitionOf(new() { Name = "web", SocketPath = "/run/web" }, new(), 21000).Proxy;
+        var proxy = Sidecars.BuildDefinition(new() { Name = "web", SocketPath = "/run/web" }, new(), 21000).Proxy;
 
         Assert.Equal(("/run/web", ""), (proxy?.LocalServiceSocketPath, proxy?.LocalServiceAddress));
     }
@@ -40,7 +40,7 @@ public sealed class SidecarDefaultsTests
     [InlineData(7, 7)]
     public void Passing_weight_is_at_least_1(int registered, int expected)
     {
-        var sidecar = Sidecars.DefinitionOf(
+        var sidecar = Sidecars.BuildDefinition(
             Web,
             new()
             {
@@ -62,9 +62,9 @@ public sealed class SidecarDefaultsTests
             EnableTagOverride = true,
         };
 
-        var sidecar = Sidecars.DefinitionOf(owner, new() { Tags = [], Meta = new SortedList<string, string>() }, 21000);
+        var sidecar = Sidecars.BuildDefinition(owner, new() { Tags = [], Meta = new SortedList<string, string>() }, 21000);
 
         Assert.Equal((owner.Tags, owner.Meta), (sidecar.Tags, sidecar.Meta));
-        Assert.False(Sidecars.DefinitionOf(owner, new(), 21000).EnableTagOverride);
+        Assert.False(Sidecars.BuildDefinition(owner, new(), 21000).EnableTagOverride);
     }
 }

@@ -207,7 +207,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
                 );
                 var link = new StaleReads(this, views, "dc1", metrics, _world)
                 {
-                    TokenCheckAgeMax = StaleReads.TokenCheckAgeMaxOf(acl ?? new()),
+                    TokenCheckAgeMax = StaleReads.ComputeTokenCheckAgeMax(acl ?? new()),
                 };
                 Task[] loops = [views.RunAsync(CancellationToken.None), link.RunAsync(CancellationToken.None)];
                 await test(link);

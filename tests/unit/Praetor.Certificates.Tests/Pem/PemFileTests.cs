@@ -56,7 +56,7 @@ public sealed class PemFileTests : IDisposable
         var skipped = new List<string>();
         using var leaf = X509Certificate2.CreateFromPem(_root.Issue("a").Certificate);
 
-        var trust = CAFiles.TrustOf(
+        var trust = CAFiles.LoadTrust(
             ["ca.pem"],
             _ => $"{PemEncoding.WriteString("CERTIFICATE", [1, 2, 3])}\n{_root.Pem}",
             skipped.Add

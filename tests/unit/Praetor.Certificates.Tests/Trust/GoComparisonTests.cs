@@ -117,7 +117,7 @@ public sealed class GoComparisonTests
     /// <summary>Null if an agent would not start with these files, or OpenSSL would not send them.</summary>
     private static async Task<string?[]?> FaultsOfHandshakesAsync(GoChain chain)
     {
-        if (CertificateTrust.FromPem(chain.CACertificates) is not { } trust || OwnOf(chain) is not { } own)
+        if (CertificateTrust.FromPem(chain.CACertificates) is not { } trust || LoadOwnCertificate(chain) is not { } own)
         {
             return null;
         }
@@ -136,7 +136,7 @@ public sealed class GoComparisonTests
         ];
     }
 
-    private static OwnCertificate? OwnOf(GoChain chain)
+    private static OwnCertificate? LoadOwnCertificate(GoChain chain)
     {
         try
         {

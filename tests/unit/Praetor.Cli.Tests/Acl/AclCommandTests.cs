@@ -127,7 +127,7 @@ public sealed class AclCommandTests
     [InlineData($"policy update -id={Id} -no-merge -rules -")]
     public async Task Empty_input_does_not_remove_what_is_stored(string line)
     {
-        var run = await CliRun.OfAsync(["acl", .. line.Split(' ')], [], input: "\n");
+        var run = await CliRun.RunAsync(["acl", .. line.Split(' ')], [], input: "\n");
 
         Assert.Empty(run.Agent.Surprises);
         Assert.Equal(1, run.Exit);
@@ -197,7 +197,7 @@ public sealed class AclCommandTests
 
     private static async Task<CliRun> RunAsync(string line, params Exchange[] script)
     {
-        var run = await CliRun.OfAsync(["acl", .. line.Split(' ')], script, input: "secret\n");
+        var run = await CliRun.RunAsync(["acl", .. line.Split(' ')], script, input: "secret\n");
         Assert.Empty(run.Agent.Surprises.Concat(run.Agent.Missing));
         return run;
     }
@@ -205,7 +205,7 @@ public sealed class AclCommandTests
     private static async Task<CliRun> StoreAsync(string line)
     {
         using var agent = new EchoingAgent(Stored[line.Split(' ')[1]]);
-        return await CliRun.OfAsync(line.Split(' '), network: agent);
+        return await CliRun.RunAsync(line.Split(' '), network: agent);
     }
 
     /// <summary>

@@ -17,7 +17,7 @@ public sealed class CommandCompletionTests : IDisposable
     [InlineData("consul kv get some/key ", "")]
     public async Task Completion_prints_the_commands_and_flags_that_may_follow(string line, string words)
     {
-        var run = await CliRun.OfAsync([], environment: new Dictionary<string, string> { ["COMP_LINE"] = line });
+        var run = await CliRun.RunAsync([], environment: new Dictionary<string, string> { ["COMP_LINE"] = line });
 
         Assert.Equal((0, words), (run.Exit, run.Output));
     }
@@ -31,7 +31,7 @@ public sealed class CommandCompletionTests : IDisposable
             ["COMP_POINT"] = "11",
         };
 
-        Assert.Equal("get\n", (await CliRun.OfAsync([], environment: environment)).Output);
+        Assert.Equal("get\n", (await CliRun.RunAsync([], environment: environment)).Output);
     }
 
     [Fact]
@@ -42,12 +42,12 @@ public sealed class CommandCompletionTests : IDisposable
         await File.WriteAllBytesAsync(path, before);
         var environment = new Dictionary<string, string> { ["HOME"] = _home.FullName };
 
-        Assert.Equal(0, (await CliRun.OfAsync(["-autocomplete-install"], environment: environment)).Exit);
-        Assert.Equal(0, (await CliRun.OfAsync(["-autocomplete-install"], environment: environment)).Exit);
+        Assert.Equal(0, (await CliRun.RunAsync(["-autocomplete-install"], environment: environment)).Exit);
+        Assert.Equal(0, (await CliRun.RunAsync(["-autocomplete-install"], environment: environment)).Exit);
         var after = await File.ReadAllBytesAsync(path);
         Assert.Equal([.. before, .. "complete -o default -C /usr/bin/praetor consul praetor\n"u8], after);
 
-        Assert.Equal(0, (await CliRun.OfAsync(["-autocomplete-uninstall"], environment: environment)).Exit);
+        Assert.Equal(0, (await CliRun.RunAsync(["-autocomplete-uninstall"], environment: environment)).Exit);
         Assert.Equal(before, await File.ReadAllBytesAsync(path));
     }
 
@@ -56,7 +56,7 @@ public sealed class CommandCompletionTests : IDisposable
     {
         var environment = new Dictionary<string, string> { ["HOME"] = _home.FullName };
 
-        var run = await CliRun.OfAsync(["-autocomplete-install"], environment: environment);
+        var run = await CliRun.RunAsync(["-autocomplete-install"], environment: environment);
 
         Assert.Equal(1, run.Exit);
         Assert.Empty(_home.EnumerateFileSystemInfos());

@@ -46,7 +46,7 @@ public sealed class ConfigWriteCommandTests
     }
 
     private static Task<CliRun> WriteAsync(string entry) =>
-        CliRun.OfAsync(
+        CliRun.RunAsync(
             ["config", "write", "-"],
             [new("PUT /v1/config", HttpStatusCode.OK, "true")],
             input: entry.Replace('\'', '"')

@@ -172,7 +172,7 @@ public sealed class EnvoyCommandTests
              "b":{"ID":"b","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"web"}},"d":{"ID":"d","Kind":"mesh-gateway"}}
             """;
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["connect", "envoy", flag],
             [new("GET /v1/agent/services", HttpStatusCode.OK, Services)]
         );
@@ -193,7 +193,7 @@ public sealed class EnvoyCommandTests
              "c":{"ID":"c","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"db","DestinationServiceName":"db"}}}
             """;
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["connect", "envoy", "-sidecar-for=db"],
             [new("GET /v1/agent/services", HttpStatusCode.OK, Services)]
         );
@@ -284,7 +284,7 @@ public sealed class EnvoyCommandTests
     }
 
     private static Task<CliRun> RunWithAgentAsync(string flags, params Exchange[] script) =>
-        CliRun.OfAsync(
+        CliRun.RunAsync(
             [
                 "connect",
                 "envoy",
@@ -309,7 +309,7 @@ public sealed class EnvoyCommandTests
     {
         var service =
             $$"""{"Kind":"connect-proxy","Datacenter":"dc1","Proxy":{"DestinationServiceName":"web","Config":{{config}} } }""";
-        return CliRun.OfAsync(
+        return CliRun.RunAsync(
             ["connect", "envoy", "-bootstrap", "-proxy-id=p", "-grpc-addr=127.0.0.1:8502", .. flags],
             [new("GET /v1/agent/service/p", HttpStatusCode.OK, service)],
             new Dictionary<string, string> { ["CONSUL_HTTP_TOKEN"] = Token, ["HOST_IP"] = "10.1.2.3" }

@@ -19,7 +19,7 @@ public sealed class RedirectTrafficTests
         var flags = new RedirectionFlags(set);
         set.Parse(["-proxy-uid=1", "-proxy-inbound-port=2", flag]);
 
-        var plan = flags.PlanOf(hasProxy: false);
+        var plan = flags.BuildPlan(hasProxy: false);
 
         Assert.Equal(
             expected.Split(' '),
@@ -39,7 +39,7 @@ public sealed class RedirectTrafficTests
             "-exclude-outbound-cidr=db.example",
         ]);
 
-        var plan = flags.PlanOf(hasProxy: false);
+        var plan = flags.BuildPlan(hasProxy: false);
 
         Assert.Contains("tcp dport \"ssh\" return", FirewallScripts.ForNftables(plan, ""), StringComparison.Ordinal);
         Assert.Contains(
@@ -59,7 +59,7 @@ public sealed class RedirectTrafficTests
         var flags = new RedirectionFlags(set);
         set.Parse(["-proxy-uid=1", "-proxy-inbound-port=2", $"-reject-inbound-ipv6={rejects}"]);
 
-        var plan = flags.PlanOf(hasProxy: false);
+        var plan = flags.BuildPlan(hasProxy: false);
 
         Assert.Equal(rejects, FirewallScripts.ForNftables(plan, "").Contains("ip6", StringComparison.Ordinal));
         Assert.Equal(rejects, FirewallScripts.ForIp6tables(plan, "") is not null);
@@ -71,7 +71,7 @@ public sealed class RedirectTrafficTests
     [InlineData("fd000000000000000000000000000001 02 40 00 80     eth0\n", null, true)]
     [InlineData("", "cat: executable file not found in $PATH", true)]
     public void Routable_or_unknown_IPv6_addresses_cause_a_warning(string addresses, string? fault, bool warns) =>
-        Assert.Equal(warns, IPv6Exposure.WarningOf(new(addresses, fault)) is not null);
+        Assert.Equal(warns, IPv6Exposure.BuildWarning(new(addresses, fault)) is not null);
 
     [Theory]
     [InlineData("-exclude-outbound-cidr=a\" accept", "invalid value")]
@@ -89,7 +89,7 @@ public sealed class RedirectTrafficTests
     public async Task Invalid_value_is_rejected_before_the_firewall_is_changed(string flag, string expected)
     {
         // The namespace does not exist, so a failure of this test changes no rules.
-        var run = await CliRun.OfAsync([
+        var run = await CliRun.RunAsync([
             "connect",
             "redirect-traffic",
             "-netns=/none",

@@ -14,7 +14,7 @@ public sealed class DebugCommandTests
     [InlineData("-output=/tmp", "output directory already exists: /tmp")]
     public async Task Invalid_flags_are_rejected_before_anything_is_recorded(string flag, string error)
     {
-        var run = await CliRun.OfAsync(["debug", flag]);
+        var run = await CliRun.RunAsync(["debug", flag]);
 
         Assert.Equal((1, $"Capture validation failed: {error}\n"), (run.Exit, run.Error));
     }
@@ -22,7 +22,7 @@ public sealed class DebugCommandTests
     [Fact]
     public void Capture_targets_may_use_their_old_names()
     {
-        Assert.Equal(["members", "logs"], DebugTargets.Of(["cluster", "members", "logs"], out var unknown));
+        Assert.Equal(["members", "logs"], DebugTargets.Parse(["cluster", "members", "logs"], out var unknown));
         Assert.Null(unknown);
     }
 }

@@ -15,7 +15,7 @@ public sealed class OverviewCommandTests
     [InlineData("""{"Severity":"critical"},{"Severity":"warning"}""", 3)]
     public async Task Exit_code_of_status_is_that_of_the_worst_finding(string findings, int exit)
     {
-        var run = await CliRun.OfAsync(["status"], [Respond("/v1/praetor/status", $$"""{"Findings":[{{findings}}]}""")]);
+        var run = await CliRun.RunAsync(["status"], [Respond("/v1/praetor/status", $$"""{"Findings":[{{findings}}]}""")]);
 
         Assert.Equal(exit, run.Exit);
     }
@@ -23,7 +23,7 @@ public sealed class OverviewCommandTests
     [Fact]
     public async Task Troubleshoot_exits_with_0_if_the_status_of_a_step_is_unknown()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["troubleshoot", "call", "web", "api"],
             [Respond("", """{"Steps":[{"Status":"unknown"}]}""")]
         );
@@ -40,7 +40,7 @@ public sealed class OverviewCommandTests
               "Checks":[{"CheckID":"own","Status":"warning"},{"CheckID":"serfHealth","Status":"critical","Output":"gone\n\u001b[2J"}]}]
             """;
 
-        var run = await CliRun.OfAsync(["health", "web"], [Respond("/v1/health/service/web", Instances)]);
+        var run = await CliRun.RunAsync(["health", "web"], [Respond("/v1/health/service/web", Instances)]);
 
         Assert.Equal(3, run.Exit);
         Assert.Equal("critical  web      w2        b     serfHealth  gone  [2J", run.Output.Split('\n')[1]);
@@ -49,7 +49,7 @@ public sealed class OverviewCommandTests
     [Fact]
     public async Task Lock_is_listed_even_if_its_session_may_not_be_read()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["locks", "-format=json"],
             [
                 Respond("/v1/kv/?recurse=", """[{"Key":"a","Session":"1"},{"Key":"b"},{"Key":"c","Session":"2"}]"""),
@@ -73,7 +73,7 @@ public sealed class OverviewCommandTests
     [InlineData("session list", "[]", 0)]
     public async Task Empty_table_is_an_empty_list_and_keeps_its_exit_code(string line, string response, int exit)
     {
-        var run = await CliRun.OfAsync([.. line.Split(' '), "-format=json"], [Respond("", response)]);
+        var run = await CliRun.RunAsync([.. line.Split(' '), "-format=json"], [Respond("", response)]);
 
         Assert.Equal((exit, "[]\n"), (run.Exit, run.Output));
     }

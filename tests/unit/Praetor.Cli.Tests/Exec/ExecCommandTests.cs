@@ -34,7 +34,7 @@ public sealed class ExecCommandTests
     [InlineData("", "Must specify a command to execute\n\n<usage>")]
     public async Task Wrong_arguments_are_rejected(string line, string error)
     {
-        var run = await CliRun.OfAsync(["exec", .. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
+        var run = await CliRun.RunAsync(["exec", .. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
 
         Assert.Equal((1, error), (run.Exit, run.Error));
     }

@@ -211,7 +211,7 @@ public sealed class GatewayConfigTests : IDisposable
     [InlineData("update edge", "Pass -cert")]
     public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
     {
-        var run = await CliRun.OfAsync(["gateway", .. line.Split(' ')]);
+        var run = await CliRun.RunAsync(["gateway", .. line.Split(' ')]);
 
         Assert.Contains(error, run.Error, StringComparison.Ordinal);
         Assert.Empty(run.Agent.Surprises);

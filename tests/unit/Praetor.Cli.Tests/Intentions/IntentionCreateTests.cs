@@ -15,7 +15,7 @@ public sealed class IntentionCreateTests
     [InlineData("""{"SourceName":"edge","DestinationName":"*"}""", "first error")]
     public async Task Create_falls_back_to_an_upsert_if_existing_intentions_have_no_IDs(string stored, string printed)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["intention", "create", "web", "api"],
             [
                 new("POST /v1/connect/intentions", HttpStatusCode.InternalServerError, "first error"),

@@ -10,7 +10,7 @@ public sealed class IntentionReadTests
     [Fact]
     public async Task Check_exits_with_2_after_an_unknown_flag()
     {
-        var run = await CliRun.OfAsync(["intention", "check", "-bad", "web", "api"]);
+        var run = await CliRun.RunAsync(["intention", "check", "-bad", "web", "api"]);
 
         Assert.Equal(2, run.Exit);
     }
@@ -18,7 +18,7 @@ public sealed class IntentionReadTests
     [Fact]
     public async Task Get_omits_a_missing_creation_time()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["intention", "get", "web", "api"],
             [
                 new(

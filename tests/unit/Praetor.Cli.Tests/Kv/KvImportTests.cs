@@ -9,7 +9,7 @@ public sealed class KvImportTests
     [Fact]
     public async Task Rejected_transaction_is_repeated_key_by_key_up_to_the_key_that_fails()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "import", Export(128)],
             [
                 new("PUT /v1/txn", HttpStatusCode.OK, "{}"),
@@ -30,7 +30,7 @@ public sealed class KvImportTests
     [InlineData("\t")]
     public async Task Key_that_the_KV_endpoint_would_reject_is_not_imported_by_a_transaction(string prefix)
     {
-        var run = await CliRun.OfAsync(["kv", "import", "-prefix", prefix, Export(64)]);
+        var run = await CliRun.RunAsync(["kv", "import", "-prefix", prefix, Export(64)]);
 
         Assert.DoesNotContain(run.Agent.Surprises, static it => it.Contains("/v1/txn", StringComparison.Ordinal));
     }
@@ -38,7 +38,7 @@ public sealed class KvImportTests
     [Fact]
     public async Task Leading_slash_of_the_prefix_is_removed()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "import", "-prefix", "/x", Export(1)],
             [new("PUT /v1/kv/x/k0", HttpStatusCode.OK, "true")]
         );

@@ -9,7 +9,7 @@ public sealed class KvKeysTests
     [Fact]
     public async Task Detailed_keys_have_their_metadata_but_no_value()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "get", "-keys", "-recurse", "-detailed", "a"],
             [new("GET /v1/kv/a?recurse=", HttpStatusCode.OK, """[{"Key":"a","ModifyIndex":7,"Value":"eA=="}]""")]
         );
@@ -26,7 +26,7 @@ public sealed class KvKeysTests
     [InlineData("-keys -recurse", "GET /v1/kv/foo/?keys=")]
     public async Task Keys_are_listed_up_to_the_separator_and_with_recurse_as_a_whole(string flags, string request)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "get", .. flags.Split(' '), "foo/"],
             [new Exchange(request, HttpStatusCode.OK, """["foo/a"]""")]
         );

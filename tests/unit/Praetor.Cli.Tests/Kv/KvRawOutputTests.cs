@@ -25,7 +25,7 @@ public sealed class KvRawOutputTests
             Clock = TimeProvider.System,
             OnEndSignal = static _ => Stream.Null,
             SyncFile = static _ => { },
-            BackupStoreOf = static _ => throw new IOException("no store"),
+            CreateBackupStore = static _ => throw new IOException("no store"),
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
             HandOver = static (_, _) => throw new IOException("no program"),
             ExpandAddress = static text => text,

@@ -10,7 +10,7 @@ public sealed class KvTtlTests
     [Fact]
     public async Task Empty_ttl_is_rejected()
     {
-        var run = await CliRun.OfAsync(["kv", "put", "-ttl=", "a", "1"], []);
+        var run = await CliRun.RunAsync(["kv", "put", "-ttl=", "a", "1"], []);
 
         Assert.Empty(run.Agent.Surprises);
         Assert.Contains("-ttl is empty", run.Error, StringComparison.Ordinal);
@@ -21,7 +21,7 @@ public sealed class KvTtlTests
     [InlineData("""kv import [{"key":"a"},{"key":"b","expires_at":"2030-01-01T00:00:00Z"}]""")]
     public async Task Nothing_is_written_through_an_agent_that_would_ignore_the_ttl(string command)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             command.Split(' '),
             [new("OPTIONS /v1/praetor/cluster-version", HttpStatusCode.NotFound, "")]
         );

@@ -15,7 +15,7 @@ public sealed class HangingAgentTests
     {
         var clock = new TimerClock();
         using var agent = new HangingAgent();
-        var running = CliRun.OfAsync(["lock", "-verbose", "job", "exec sleep 60"], network: agent, clock: clock);
+        var running = CliRun.RunAsync(["lock", "-verbose", "job", "exec sleep 60"], network: agent, clock: clock);
         await AdvanceUntilAsync(running, clock);
 
         var run = await running;
@@ -30,7 +30,7 @@ public sealed class HangingAgentTests
     {
         var clock = new TimerClock();
         using var agent = new HangingAgent { GivesLock = false };
-        var running = CliRun.OfAsync(
+        var running = CliRun.RunAsync(
             ["lock", "-timeout=200ms", "-monitor-retry=3600", "job", "true"],
             network: agent,
             clock: clock
@@ -46,7 +46,7 @@ public sealed class HangingAgentTests
     {
         var clock = new TimerClock();
         using var agent = new HangingAgent { GivesLock = false };
-        var running = CliRun.OfAsync(["lock", "job", "true"], network: agent, clock: clock);
+        var running = CliRun.RunAsync(["lock", "job", "true"], network: agent, clock: clock);
         await AdvanceUntilAsync(running, clock);
 
         var run = await running;

@@ -45,7 +45,7 @@ public sealed class LockFaultTests
         // The agent lists no entries, because the contender's entry was deleted with its session.
         using var agent = new FaultyAgent(static _ => null);
 
-        var run = await CliRun.OfAsync(["lock", "-n=2", "-verbose", "job", "true"], network: agent, clock: _clock);
+        var run = await CliRun.RunAsync(["lock", "-n=2", "-verbose", "job", "true"], network: agent, clock: _clock);
 
         Assert.DoesNotContain("Starting handler", run.Output, StringComparison.Ordinal);
         Assert.StartsWith("Lock acquisition failed: The session expired", run.Error, StringComparison.Ordinal);
@@ -83,7 +83,7 @@ public sealed class LockFaultTests
     {
         var isCaught = false;
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["lock", "-token-file=missing", "job", "true"],
             onSignalsCaught: () => isCaught = true
         );

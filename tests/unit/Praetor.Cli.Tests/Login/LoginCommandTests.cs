@@ -16,7 +16,7 @@ public sealed class LoginCommandTests
     [InlineData("-aws-auto-bearer-token", "Error with aws-iam auth method: no credentials")]
     public async Task A_login_without_a_credential_says_what_is_missing(string flags, string error)
     {
-        var run = await CliRun.OfAsync(["login", "-method=m", "-token-sink-file=sink", .. flags.Split()]);
+        var run = await CliRun.RunAsync(["login", "-method=m", "-token-sink-file=sink", .. flags.Split()]);
         Assert.Equal((1, "", $"{error}\n"), (run.Exit, run.Output, run.Error));
     }
 
@@ -36,7 +36,7 @@ public sealed class LoginCommandTests
         using var creation = Process.Start(createSink, [$"{directory}/sink"]);
         await creation.WaitForExitAsync(TestContext.Current.CancellationToken);
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             [
                 "login",
                 "-method=m",

@@ -25,7 +25,7 @@ public sealed class ProgressLineTests : IDisposable
         var clock = new TimerClock();
         using var agent = new SlowAgent();
         // Nothing waits before the request, so the command has set its timer when this call returns.
-        var run = CliRun.OfAsync(
+        var run = CliRun.RunAsync(
             [.. line.Split(' ').Select(word => word == "FILE" ? Path.Combine(_directory.FullName, "a.snap") : word)],
             input: """[{"key":"a"}]""",
             network: agent,

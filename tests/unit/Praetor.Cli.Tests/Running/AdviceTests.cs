@@ -25,7 +25,7 @@ public sealed class AdviceTests
             [{"Name":"s1","Status":1,"Tags":{"role":"consul"}},{"Name":"s2","Status":4,"Tags":{"role":"consul"}},{"Name":"c","Status":4}]
             """;
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "get", "a"],
             [
                 new("GET /v1/kv/a", HttpStatusCode.InternalServerError, "No cluster leader"),

@@ -15,7 +15,7 @@ public sealed class AgentCommandTests
     [Fact]
     public async Task Members_are_ordered_servers_first_and_then_by_segment_and_name()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["members"],
             [new Exchange("GET /v1/agent/members?segment=_all", HttpStatusCode.OK, Members)]
         );
@@ -37,7 +37,7 @@ public sealed class AgentCommandTests
     {
         const string Self = """{"Stats":{"raft":{"term":"2","state":"Leader"},"agent":{"checks":"0"}},"Unknown":1}""";
 
-        var run = await CliRun.OfAsync(["info"], [new Exchange("GET /v1/agent/self", HttpStatusCode.OK, Self)]);
+        var run = await CliRun.RunAsync(["info"], [new Exchange("GET /v1/agent/self", HttpStatusCode.OK, Self)]);
 
         Assert.Equal("agent:\n\tchecks = 0\nraft:\n\tstate = Leader\n\tterm = 2\n", run.Output);
     }
@@ -45,8 +45,8 @@ public sealed class AgentCommandTests
     [Fact]
     public async Task Leaving_takes_no_arguments()
     {
-        var rejected = await CliRun.OfAsync(["leave", "now"]);
-        var left = await CliRun.OfAsync(["leave"], [new Exchange("PUT /v1/agent/leave", HttpStatusCode.OK, "")]);
+        var rejected = await CliRun.RunAsync(["leave", "now"]);
+        var left = await CliRun.RunAsync(["leave"], [new Exchange("PUT /v1/agent/leave", HttpStatusCode.OK, "")]);
 
         Assert.Equal((1, "<usage>"), (rejected.Exit, rejected.Error));
         Assert.Equal((0, "Graceful leave complete\n"), (left.Exit, left.Output));
@@ -55,8 +55,8 @@ public sealed class AgentCommandTests
     [Fact]
     public async Task Keygen_creates_a_new_256_bit_key_each_time()
     {
-        var one = (await CliRun.OfAsync(["keygen"])).Output;
-        var other = (await CliRun.OfAsync(["keygen", "extra"])).Output;
+        var one = (await CliRun.RunAsync(["keygen"])).Output;
+        var other = (await CliRun.RunAsync(["keygen", "extra"])).Output;
 
         Assert.Equal(32, Convert.FromBase64String(one).Length);
         Assert.NotEqual(one, other);
@@ -70,7 +70,7 @@ public sealed class AgentCommandTests
             {"Node":"b","Segment":"","Coord":{"Vec":[0,0.004],"Error":1,"Adjustment":0,"Height":0.0005}}]
             """;
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["rtt", "a", "b"],
             [new Exchange("GET /v1/coordinate/nodes", HttpStatusCode.OK, Nodes)]
         );
@@ -86,7 +86,7 @@ public sealed class AgentCommandTests
             {"Datacenter":"dc2","AreaID":"wan","Coordinates":[{"Node":"B","Coord":{"Vec":[0.001],"Height":0}}]}]
             """;
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["rtt", "-wan", "A.dc1", "b.DC2"],
             [new Exchange("GET /v1/coordinate/datacenters", HttpStatusCode.OK, Servers)]
         );
@@ -100,7 +100,7 @@ public sealed class AgentCommandTests
     [Fact]
     public async Task A_response_that_is_not_JSON_is_a_failure()
     {
-        var run = await CliRun.OfAsync(["info"], [new Exchange("GET /v1/agent/self", HttpStatusCode.OK, "<html>")]);
+        var run = await CliRun.RunAsync(["info"], [new Exchange("GET /v1/agent/self", HttpStatusCode.OK, "<html>")]);
 
         Assert.Equal(1, run.Exit);
         Assert.Equal("Error querying agent: invalid character '<' looking for beginning of value\n", run.Error);

@@ -12,7 +12,7 @@ namespace Praetor.Cli.Tests.Running;
 internal sealed partial record CliRun(int Exit, string Output, string Error, FakeAgent Agent)
 {
     /// <summary>Runs a command line in this process, before a scripted agent.</summary>
-    public static async Task<CliRun> OfAsync(
+    public static async Task<CliRun> RunAsync(
         IReadOnlyList<string> line,
         IReadOnlyList<Exchange>? script = null,
         IReadOnlyDictionary<string, string>? environment = null,
@@ -48,7 +48,7 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
                     throw new IOException("fdatasync: Input/output error");
                 }
             },
-            BackupStoreOf = static _ => throw new IOException("no store"),
+            CreateBackupStore = static _ => throw new IOException("no store"),
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
             HandOver = static (_, _) => throw new IOException("no program"),
             ExpandAddress = static text => text,

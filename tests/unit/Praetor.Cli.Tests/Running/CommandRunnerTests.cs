@@ -12,7 +12,7 @@ public sealed class CommandRunnerTests
     [InlineData("--version")]
     public async Task Version_command_prints_the_version_of_Consul_and_our_revision(string word)
     {
-        var run = await CliRun.OfAsync([word]);
+        var run = await CliRun.RunAsync([word]);
 
         Assert.Equal(
             $"""
@@ -31,7 +31,7 @@ public sealed class CommandRunnerTests
     [Fact]
     public async Task The_version_as_JSON_is_indented_by_three()
     {
-        var run = await CliRun.OfAsync(["version", "-format=json"]);
+        var run = await CliRun.RunAsync(["version", "-format=json"]);
 
         Assert.Equal(
             $$"""
@@ -58,7 +58,7 @@ public sealed class CommandRunnerTests
     [InlineData(0, "kv", "-help")]
     public async Task Help_flag_works_at_any_position_in_the_command_line(int exit, params string[] line)
     {
-        var run = await CliRun.OfAsync(line);
+        var run = await CliRun.RunAsync(line);
 
         Assert.Equal(("<usage>", "", exit), (run.Output, run.Error, run.Exit));
     }
@@ -66,7 +66,7 @@ public sealed class CommandRunnerTests
     [Fact]
     public async Task Help_flag_after_two_dashes_is_an_ordinary_argument()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "put", "--", "key", "-h"],
             [new Exchange("PUT /v1/kv/key", System.Net.HttpStatusCode.OK, "true", "-h")]
         );
@@ -78,7 +78,7 @@ public sealed class CommandRunnerTests
     [Fact]
     public async Task Flags_before_the_command_are_rejected()
     {
-        var run = await CliRun.OfAsync(["-token=x", "kv", "get", "key"]);
+        var run = await CliRun.RunAsync(["-token=x", "kv", "get", "key"]);
 
         Assert.Equal(1, run.Exit);
         Assert.StartsWith("Invalid flags before the subcommand", run.Error, StringComparison.Ordinal);
@@ -90,6 +90,6 @@ public sealed class CommandRunnerTests
     [InlineData("agent")]
     public async Task Unknown_command_exits_with_127(params string[] line)
     {
-        Assert.Equal(127, (await CliRun.OfAsync(line)).Exit);
+        Assert.Equal(127, (await CliRun.RunAsync(line)).Exit);
     }
 }

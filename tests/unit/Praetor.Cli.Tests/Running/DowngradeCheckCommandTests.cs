@@ -13,7 +13,7 @@ public sealed class DowngradeCheckCommandTests
     [InlineData("""[{"Name":"mesh"},{"Name":"db","Unenforced":true}]""", 2, "db")]
     public async Task Exit_code_says_whether_anything_prevents_a_downgrade(string response, int exit, string words)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["operator", "downgrade-check"],
             [new Exchange("GET /v1/praetor/downgrade-check", HttpStatusCode.OK, response)]
         );

@@ -9,7 +9,7 @@ public sealed class HttpFlagsTests
     [Fact]
     public async Task Flags_win_over_the_environment()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "get", "-http-addr=10.0.0.1:81", "-token=flag", "key"],
             [new Exchange("GET http://10.0.0.1:81/v1/kv/key", HttpStatusCode.NotFound, "")],
             new Dictionary<string, string>
@@ -26,7 +26,7 @@ public sealed class HttpFlagsTests
     [Fact]
     public async Task Datacenter_namespace_and_partition_go_with_every_request()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "put", "-datacenter=dc2", "-ns=n", "-partition=p", "key", "v"],
             [new Exchange("PUT /v1/kv/key?dc=dc2&ns=n&partition=p", HttpStatusCode.OK, "true", "v")]
         );
@@ -37,7 +37,7 @@ public sealed class HttpFlagsTests
     [Fact]
     public async Task User_and_password_of_a_proxy_are_sent()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "get", "key"],
             [new Exchange("GET /v1/kv/key", HttpStatusCode.NotFound, "")],
             new Dictionary<string, string> { ["CONSUL_HTTP_AUTH"] = "user:pass:word" }
@@ -53,7 +53,7 @@ public sealed class HttpFlagsTests
         try
         {
             await File.WriteAllTextAsync(file, " from-file\n", TestContext.Current.CancellationToken);
-            var run = await CliRun.OfAsync(
+            var run = await CliRun.RunAsync(
                 ["kv", "get", "-token-file", file, "key"],
                 [new Exchange("GET /v1/kv/key", HttpStatusCode.NotFound, "")],
                 new Dictionary<string, string> { ["CONSUL_HTTP_TOKEN"] = "environment" }
@@ -70,7 +70,7 @@ public sealed class HttpFlagsTests
     [Fact]
     public async Task Error_for_a_missing_token_file_names_its_path()
     {
-        var run = await CliRun.OfAsync(["members", "-token-file", "/nowhere/none"]);
+        var run = await CliRun.RunAsync(["members", "-token-file", "/nowhere/none"]);
 
         Assert.Equal(
             "Error connecting to Consul agent: Error loading token file /nowhere/none : "
@@ -83,7 +83,7 @@ public sealed class HttpFlagsTests
     [Fact]
     public async Task Invalid_variable_is_ignored_with_a_warning()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["kv", "get", "-keys"],
             [new Exchange("GET http://127.0.0.1:8500/v1/kv/?keys=&separator=%2F", HttpStatusCode.OK, "[]")],
             new Dictionary<string, string> { ["CONSUL_HTTP_SSL"] = "maybe" }

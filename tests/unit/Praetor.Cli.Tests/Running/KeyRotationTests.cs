@@ -93,7 +93,7 @@ public sealed class KeyRotationTests
     }
 
     private static Task<CliRun> RotateAsync(Pool pool) =>
-        CliRun.OfAsync(["keyring", "-rotate"], network: pool, clock: new ClockWithoutDelays());
+        CliRun.RunAsync(["keyring", "-rotate"], network: pool, clock: new ClockWithoutDelays());
 
     /// <summary>A gossip pool with one member, whose first key is its primary key.</summary>
     private sealed class Pool(params string[] keys) : HttpMessageHandler

@@ -16,7 +16,7 @@ public sealed class KeyringCommandTests
     [Fact]
     public async Task Keys_are_listed_pool_by_pool_with_how_many_have_them()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["keyring", "-list", "-relay-factor=2", "-local-only"],
             [new Exchange("GET /v1/operator/keyring?local-only=true&relay-factor=2", HttpStatusCode.OK, Pools)]
         );
@@ -32,7 +32,7 @@ public sealed class KeyringCommandTests
     [Fact]
     public async Task Primary_keys_are_listed_alone()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["keyring", "-list-primary"],
             [new Exchange("GET /v1/operator/keyring", HttpStatusCode.OK, Pools)]
         );
@@ -54,11 +54,11 @@ public sealed class KeyringCommandTests
         string said
     )
     {
-        var done = await CliRun.OfAsync(
+        var done = await CliRun.RunAsync(
             ["keyring", flag, Key],
             [new Exchange($"{method} /v1/operator/keyring", HttpStatusCode.OK, "")]
         );
-        var rejected = await CliRun.OfAsync(
+        var rejected = await CliRun.RunAsync(
             ["keyring", flag, Key],
             [new Exchange($"{method} /v1/operator/keyring", HttpStatusCode.InternalServerError, "no")]
         );
@@ -74,7 +74,7 @@ public sealed class KeyringCommandTests
     [Fact]
     public async Task Only_a_list_can_be_local()
     {
-        var run = await CliRun.OfAsync(["keyring", "-remove", Key, "-local-only"], []);
+        var run = await CliRun.RunAsync(["keyring", "-remove", Key, "-local-only"], []);
 
         Assert.Equal(
             (1, "Error validating local-only: local-only can only be set for list requests\n"),
@@ -89,7 +89,7 @@ public sealed class KeyringCommandTests
     [InlineData("Error parsing relay factor: Relay factor must be in range: [0, 5]\n", "-list", "-relay-factor=9")]
     public async Task Invalid_flags_are_rejected_without_a_request(string words, params string[] flags)
     {
-        var run = await CliRun.OfAsync(["keyring", .. flags]);
+        var run = await CliRun.RunAsync(["keyring", .. flags]);
 
         Assert.Equal((1, "", words), (run.Exit, run.Output, run.Error));
     }

@@ -15,7 +15,7 @@ public sealed class MachineRevokeCommandTests
     [InlineData("Web")]
     public async Task Running_node_is_not_revoked(string member)
     {
-        var run = await CliRun.OfAsync(["machine", "revoke", "web"], [ListMember(member, Alive)]);
+        var run = await CliRun.RunAsync(["machine", "revoke", "web"], [ListMember(member, Alive)]);
 
         Assert.Equal(1, run.Exit);
         Assert.Contains("-force", run.Error, StringComparison.Ordinal);
@@ -28,7 +28,7 @@ public sealed class MachineRevokeCommandTests
     [InlineData(Failed)]
     public async Task Node_is_revoked_if_it_has_stopped_or_with_the_flag(int status, params string[] flags)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["machine", "revoke", .. flags, "web"],
             [
                 ListMember("web", status),

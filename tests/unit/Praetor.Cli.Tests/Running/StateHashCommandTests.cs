@@ -60,7 +60,7 @@ public sealed class StateHashCommandTests
     }
 
     private static Task<CliRun> RunAsync(params string[] servers) =>
-        CliRun.OfAsync(
+        CliRun.RunAsync(
             ["operator", "state-hash"],
             [
                 new Exchange(

@@ -16,7 +16,7 @@ public sealed class ServiceFileTests : IDisposable
     [InlineData("deregister")]
     public async Task File_in_the_format_of_the_HTTP_API_is_rejected(string command)
     {
-        var run = await CliRun.OfAsync(["services", command, Write("web.json", """{"Name":"web","Port":80}""")]);
+        var run = await CliRun.RunAsync(["services", command, Write("web.json", """{"Name":"web","Port":80}""")]);
 
         Assert.Equal(1, run.Exit);
         Assert.Contains("invalid config key Name", run.Error, StringComparison.Ordinal);
@@ -25,7 +25,7 @@ public sealed class ServiceFileTests : IDisposable
     [Fact]
     public async Task Register_warns_if_no_file_defines_a_service()
     {
-        var run = await CliRun.OfAsync(["services", "register", Write("web.json", """{"servce":{"name":"web"}}""")]);
+        var run = await CliRun.RunAsync(["services", "register", Write("web.json", """{"servce":{"name":"web"}}""")]);
 
         Assert.Equal(0, run.Exit);
         Assert.StartsWith("Warning: Nothing was registered", run.Error, StringComparison.Ordinal);
@@ -79,7 +79,7 @@ public sealed class ServiceFileTests : IDisposable
         Write("2.json", """{"service":{"name":"h3"}}""");
         Write("3.txt", "no configuration");
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["services", "deregister", _directory],
             [
                 new Exchange("PUT /v1/agent/service/deregister/h1", HttpStatusCode.OK, ""),
@@ -97,8 +97,8 @@ public sealed class ServiceFileTests : IDisposable
     {
         var bad = Write("bad.json", "{");
 
-        var broken = await CliRun.OfAsync(["services", "register", bad]);
-        var missing = await CliRun.OfAsync(["services", "deregister", Write("a.json", "{}"), "extra"]);
+        var broken = await CliRun.RunAsync(["services", "register", bad]);
+        var missing = await CliRun.RunAsync(["services", "deregister", Write("a.json", "{}"), "extra"]);
 
         Assert.Equal((1, $"Error: failed to parse {bad}: unexpected end of JSON input\n"), (broken.Exit, broken.Error));
         Assert.Equal(
@@ -110,7 +110,7 @@ public sealed class ServiceFileTests : IDisposable
     private async Task<CliRun> RegisterAsync(string name, string text, string json)
     {
         var sent = json.ReplaceLineEndings("").Trim();
-        return await CliRun.OfAsync(
+        return await CliRun.RunAsync(
             ["services", "register", Write(name, text)],
             [new Exchange("PUT /v1/agent/service/register", HttpStatusCode.OK, "", sent)]
         );

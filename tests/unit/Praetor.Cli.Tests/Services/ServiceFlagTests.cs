@@ -15,7 +15,7 @@ public sealed class ServiceFlagTests
     {
         var sent = $$"""{"Name":"web","Port":0,"Tags":[],"Meta":{},"TaggedAddresses":{{json}}}""";
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["services", "register", "-name=web", "-tagged-address", flag],
             [new Exchange("PUT /v1/agent/service/register", HttpStatusCode.OK, "", sent)]
         );
@@ -26,7 +26,7 @@ public sealed class ServiceFlagTests
     [Fact]
     public async Task Files_and_an_ID_together_are_rejected()
     {
-        var run = await CliRun.OfAsync(["services", "deregister", "-id=a", "b.json"]);
+        var run = await CliRun.RunAsync(["services", "deregister", "-id=a", "b.json"]);
 
         Assert.Equal((1, "Service deregistration requires arguments or -id, not both.\n"), (run.Exit, run.Error));
     }
@@ -35,7 +35,7 @@ public sealed class ServiceFlagTests
     [Fact]
     public async Task Files_and_flags_that_define_a_service_are_rejected_together()
     {
-        var run = await CliRun.OfAsync(["services", "register", "-name=a", "b.json"]);
+        var run = await CliRun.RunAsync(["services", "register", "-name=a", "b.json"]);
 
         Assert.Equal((1, "Service registration requires arguments or -name, not both.\n"), (run.Exit, run.Error));
     }

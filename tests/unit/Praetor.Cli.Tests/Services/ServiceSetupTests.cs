@@ -197,8 +197,8 @@ public sealed class ServiceSetupTests : IDisposable
     {
         string[] line = ["services", "token", "web", "-node", "c2", "-id", "web-2"];
 
-        var first = await CliRun.OfAsync(line, network: _agent);
-        var second = await CliRun.OfAsync(line, network: _agent);
+        var first = await CliRun.RunAsync(line, network: _agent);
+        var second = await CliRun.RunAsync(line, network: _agent);
 
         Assert.Equal($"{_agent.Token?["SecretID"]}\n", first.Output);
         Assert.Equal("web", $"{_agent.Token?["ServiceIdentities"]?[0]?["ServiceName"]}");
@@ -206,7 +206,7 @@ public sealed class ServiceSetupTests : IDisposable
         Assert.Matches($"^Nothing to do: .*-accessor-id {_agent.Token?["AccessorID"]}", second.Error);
         Assert.Empty(first.Error);
 
-        var other = await CliRun.OfAsync(["services", "token", "db", .. line[3..]], network: _agent);
+        var other = await CliRun.RunAsync(["services", "token", "db", .. line[3..]], network: _agent);
         Assert.Equal((1, ""), (other.Exit, other.Output));
         Assert.Contains("identity web, not the service identity db", other.Error, StringComparison.Ordinal);
     }
@@ -342,7 +342,7 @@ public sealed class ServiceSetupTests : IDisposable
     [InlineData("https://db/health?to=a@b", false)]
     public async Task External_check_with_credentials_causes_a_warning(string url, bool warns)
     {
-        var run = await CliRun.OfAsync(["services", "add-external", "db", "-address=db", "-port=1", $"-check={url}"]);
+        var run = await CliRun.RunAsync(["services", "add-external", "db", "-address=db", "-port=1", $"-check={url}"]);
 
         Assert.Equal(warns, run.Error.Contains("can read the credentials", StringComparison.Ordinal));
     }
@@ -363,7 +363,7 @@ public sealed class ServiceSetupTests : IDisposable
     [InlineData("web -mesh db", "Too many arguments")]
     public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
     {
-        var run = await CliRun.OfAsync(["services", "add", .. line.Split(' ')]);
+        var run = await CliRun.RunAsync(["services", "add", .. line.Split(' ')]);
 
         Assert.Contains(error, run.Error, StringComparison.Ordinal);
         Assert.Empty(run.Agent.Surprises);

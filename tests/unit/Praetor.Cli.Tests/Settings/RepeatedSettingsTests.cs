@@ -16,7 +16,7 @@ public sealed class RepeatedSettingsTests
     [InlineData("external-checks off", "GET /v1/praetor/external-checks", "{}")]
     public async Task Existing_setting_is_not_written_again(string command, string request, string stored)
     {
-        var run = await CliRun.OfAsync(["settings", .. command.Split(' ')], [new(request, HttpStatusCode.OK, stored)]);
+        var run = await CliRun.RunAsync(["settings", .. command.Split(' ')], [new(request, HttpStatusCode.OK, stored)]);
 
         Assert.Equal(0, run.Exit);
         Assert.StartsWith("Nothing to do: ", run.Error, StringComparison.Ordinal);
@@ -28,7 +28,7 @@ public sealed class RepeatedSettingsTests
     [InlineData("backups -resume", """{"Paused":true}""", "DELETE /v1/praetor/backup-plan/pause")]
     public async Task Other_backup_setting_is_changed(string command, string stored, string write)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["settings", .. command.Split(' ')],
             [new(BackupPlan, HttpStatusCode.OK, stored), new(write, HttpStatusCode.OK, "")]
         );

@@ -56,7 +56,7 @@ public sealed class SettingsExternalChecksTests
         string report = "{}"
     )
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["settings", "external-checks"],
             [
                 new("GET /v1/catalog/nodes?node-meta=external-node%3Atrue", HttpStatusCode.OK, nodes),

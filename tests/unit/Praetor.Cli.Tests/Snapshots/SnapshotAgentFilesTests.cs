@@ -45,7 +45,7 @@ public sealed class SnapshotAgentFilesTests : IDisposable
     {
         var path = Write("a.hcl", $"snapshot_agent {{ {settings} }}");
 
-        var run = await CliRun.OfAsync(["snapshot", "agent", "-config-file", path]);
+        var run = await CliRun.RunAsync(["snapshot", "agent", "-config-file", path]);
 
         Assert.Equal(1, run.Exit);
         Assert.Contains(error, run.Error, StringComparison.Ordinal);

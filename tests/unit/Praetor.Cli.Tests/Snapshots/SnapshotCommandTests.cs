@@ -15,7 +15,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Inspect_names_records_as_Consul_does()
     {
-        var run = await CliRun.OfAsync(["snapshot", "inspect", Archive]);
+        var run = await CliRun.RunAsync(["snapshot", "inspect", Archive]);
         Assert.Subset(
             run.Output.Split([' ', '\n']).ToHashSet(),
             new HashSet<string>
@@ -42,7 +42,7 @@ public sealed class SnapshotCommandTests : IDisposable
             """{"ID":"a","Size":9,"Index":1,"Term":1,"Version":1}"""
         );
 
-        var run = await CliRun.OfAsync(["snapshot", "inspect", path]);
+        var run = await CliRun.RunAsync(["snapshot", "inspect", path]);
 
         Assert.Equal(
             (1, "Error reading snapshot: state.bin does not have the size that meta.json specifies\n"),
@@ -53,7 +53,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Inspect_shows_what_an_archive_holds()
     {
-        var run = await CliRun.OfAsync(["snapshot", "inspect", Archive]);
+        var run = await CliRun.RunAsync(["snapshot", "inspect", Archive]);
         Assert.StartsWith(
             """
              ID           2-432-1795628933340
@@ -87,7 +87,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Inspect_counts_keys_by_prefix()
     {
-        var run = await CliRun.OfAsync([
+        var run = await CliRun.RunAsync([
             "snapshot",
             "inspect",
             "-kvdetails",
@@ -111,7 +111,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Decode_prints_a_line_of_JSON_for_each_record()
     {
-        var run = await CliRun.OfAsync(["snapshot", "decode", Archive]);
+        var run = await CliRun.RunAsync(["snapshot", "decode", Archive]);
         Assert.True(run.Exit == 0, run.Error + run.Output[^Math.Min(400, run.Output.Length)..]);
         var lines = run.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Read).ToList();
 
@@ -134,7 +134,7 @@ public sealed class SnapshotCommandTests : IDisposable
         var path = Path.Combine(_directory.FullName, "a.snap");
         await File.WriteAllBytesAsync(path, (await File.ReadAllBytesAsync(Archive))[..^50]);
 
-        var run = await CliRun.OfAsync(["snapshot", "decode", path]);
+        var run = await CliRun.RunAsync(["snapshot", "decode", path]);
 
         Assert.Equal((1, ""), (run.Exit, run.Output));
         Assert.StartsWith("Error reading snapshot: ", run.Error, StringComparison.Ordinal);
@@ -145,7 +145,7 @@ public sealed class SnapshotCommandTests : IDisposable
     {
         var path = Path.Combine(_directory.FullName, "a.snap");
         var bytes = await File.ReadAllBytesAsync(Archive);
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["snapshot", "save", "-stale", path],
             [new Exchange("GET /v1/snapshot?stale=", HttpStatusCode.OK, "") { Bytes = bytes }]
         );
@@ -156,7 +156,7 @@ public sealed class SnapshotCommandTests : IDisposable
                 || File.GetUnixFileMode(path) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
         );
 
-        var broken = await CliRun.OfAsync(
+        var broken = await CliRun.RunAsync(
             ["snapshot", "save", path],
             [new Exchange("GET /v1/snapshot", HttpStatusCode.OK, "") { Bytes = bytes[..^50] }]
         );
@@ -170,7 +170,7 @@ public sealed class SnapshotCommandTests : IDisposable
     public async Task Save_to_a_directory_reports_that_the_rename_failed()
     {
         var path = _directory.CreateSubdirectory("backups").FullName;
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["snapshot", "save", path],
             [new Exchange("GET /v1/snapshot", HttpStatusCode.OK, "") { Bytes = await File.ReadAllBytesAsync(Archive) }]
         );
@@ -180,7 +180,7 @@ public sealed class SnapshotCommandTests : IDisposable
     [Fact]
     public async Task Save_leaves_no_file_when_the_agent_returns_an_error()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["snapshot", "save", Path.Combine(_directory.FullName, "a.snap")],
             [new Exchange("GET /v1/snapshot", HttpStatusCode.InternalServerError, "No cluster leader")]
         );
@@ -195,7 +195,7 @@ public sealed class SnapshotCommandTests : IDisposable
     {
         foreach (var command in (string[])["save", "restore", "inspect", "decode"])
         {
-            var run = await CliRun.OfAsync(["snapshot", command, .. files]);
+            var run = await CliRun.RunAsync(["snapshot", command, .. files]);
             Assert.Equal((1, error), (run.Exit, run.Error));
         }
     }
@@ -205,14 +205,14 @@ public sealed class SnapshotCommandTests : IDisposable
     {
         var path = Path.Combine(_directory.FullName, "text");
         await File.WriteAllTextAsync(path, "archive");
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["snapshot", "restore", path],
             [new Exchange("PUT /v1/snapshot", HttpStatusCode.OK, "", Sent: "archive")]
         );
         Assert.Equal((0, "Restored snapshot\n"), (run.Exit, run.Output));
         Assert.Empty(run.Agent.Surprises);
 
-        var missing = await CliRun.OfAsync(["snapshot", "restore", path + "x"]);
+        var missing = await CliRun.RunAsync(["snapshot", "restore", path + "x"]);
         Assert.Equal($"Error opening snapshot file: open {path}x: no such file or directory\n", missing.Error);
     }
 

@@ -23,7 +23,7 @@ public sealed class TroubleshootTests
     [InlineData("transparent-proxy-http", $"only) (1)\n[240.0.0.1] true [api.{Domain} api2.{Domain}]\n")]
     public async Task Upstreams_are_listed_without_sending_the_token(string scenario, string expected)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["troubleshoot", "upstreams"],
             [new("GET http://localhost:19000/config_dump", HttpStatusCode.OK, ReadResponse(scenario, "config_dump"))],
             new Dictionary<string, string> { ["CONSUL_HTTP_TOKEN"] = "secret" }
@@ -89,7 +89,7 @@ public sealed class TroubleshootTests
     private static string ReadResponse(string scenario, string path) => Recorded[scenario]![path]!.ToJsonString();
 
     private static Task<CliRun> CheckAsync(string flag, string dump, string clusters, string certificates = Valid) =>
-        CliRun.OfAsync(
+        CliRun.RunAsync(
             ["troubleshoot", "proxy", flag],
             [
                 new("GET /config_dump", HttpStatusCode.OK, dump),

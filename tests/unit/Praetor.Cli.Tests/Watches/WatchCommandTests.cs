@@ -9,7 +9,7 @@ public sealed class WatchCommandTests
     [Fact]
     public async Task Prefix_without_keys_is_null()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["watch", "-type=keyprefix", "-prefix=a"],
             [new("GET /v1/kv/a?recurse=", HttpStatusCode.NotFound, "")]
         );
@@ -25,7 +25,7 @@ public sealed class WatchCommandTests
     {
         const string Request = "GET /v1/catalog/nodes";
 
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["watch", "-type=nodes"],
             [new(Request, HttpStatusCode.InternalServerError, error), new(Request, HttpStatusCode.OK, "[]")],
             clock: new ClockWithoutDelays()

@@ -55,7 +55,7 @@ public sealed class WatchTypeTests
     [InlineData("-stale", "/v1/health/state/any?stale=")]
     public async Task Checks_watch_filters_by_service_or_by_status(string flag, string path)
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["watch", "-type=checks", flag],
             [new Exchange($"GET {path}", HttpStatusCode.OK, $"[{Check}]")]
         );
@@ -73,7 +73,7 @@ public sealed class WatchTypeTests
             "Warning":1},"EnableTagOverride":false,"Proxy":{"Mode":"","MeshGateway":{},"Expose":{}},"Connect":{},"PeerName":"",
             "CreateIndex":3,"ModifyIndex":4},"Checks":[]}]
             """;
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["watch", "-type=service", "-service=web", "-tag=a", "-tag=b", "-passingonly=true"],
             [new Exchange("GET /v1/health/service/web?passing=1&tag=a&tag=b", HttpStatusCode.OK, Instance)]
         );
@@ -93,7 +93,7 @@ public sealed class WatchTypeTests
     [Fact]
     public async Task Event_watch_reads_the_event_list_of_the_agent()
     {
-        var run = await CliRun.OfAsync(
+        var run = await CliRun.RunAsync(
             ["watch", "-type=event", "-name=deploy"],
             [new Exchange("GET /v1/event/list?name=deploy", HttpStatusCode.OK, "[]")]
         );
@@ -111,7 +111,7 @@ public sealed class WatchTypeTests
     [InlineData("bogus", null, "Unsupported watch type: bogus")]
     public async Task Flags_that_do_not_fit_the_type_are_rejected(string type, string? flags, string error)
     {
-        var run = await CliRun.OfAsync(["watch", $"-type={type}", .. flags?.Split(' ') ?? []]);
+        var run = await CliRun.RunAsync(["watch", $"-type={type}", .. flags?.Split(' ') ?? []]);
 
         Assert.Equal((1, error + "\n"), (run.Exit, run.Error));
     }

@@ -95,7 +95,7 @@ public sealed class LogMemoryTests
         await inbox.AddMessageAsync(commit, CancellationToken.None);
 
         Assert.False(waiting.IsCompleted);
-        inbox.Memory.Release(default(LogMemory.Claims).Plus(LogMemory.ClaimOf(entries)));
+        inbox.Memory.Release(default(LogMemory.Claims).Plus(LogMemory.GetClaimedBytes(entries)));
         await waiting;
     }
 

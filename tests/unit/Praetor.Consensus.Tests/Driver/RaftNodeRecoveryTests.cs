@@ -262,7 +262,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     public void Corrupt_entry_fails_the_start_and_the_log_is_truncated_if_the_operator_accepts()
     {
         Live(Commands(1, 10));
-        _disk.Corrupt(FirstSegment(), (int)(LengthOf(FirstSegment()) / 2));
+        _disk.Corrupt(FirstSegment(), (int)(ReadLength(FirstSegment()) / 2));
         Assert.Contains("is corrupt at offset", Rejected(), StringComparison.Ordinal);
         Accept();
         var commands = Live([]).Commands.ToList();
@@ -275,7 +275,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     public void Damage_that_the_newest_snapshot_covers_is_skipped_with_a_warning()
     {
         Live(Commands(1, 8), takeSnapshot: true);
-        var covered = (int)LengthOf(FirstSegment());
+        var covered = (int)ReadLength(FirstSegment());
         Live(["after"]);
         for (var offset = 0; offset < covered; offset += 7)
         {
@@ -414,7 +414,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
     private string FirstSegment() => $"raft/log/{_disk.List("raft/log")[0]}";
 
-    private long LengthOf(string path)
+    private long ReadLength(string path)
     {
         using var file = _disk.OpenRead(path);
         return file.Length;

@@ -184,11 +184,11 @@ public sealed class SnapshotArchiveTests
     {
         var members = await MembersAsync(Real);
         members[1] = members[1] with { Content = members[1].Content[..2000] };
-        members[2] = members[2] with { Content = SumsOf(members[0], members[1]) };
+        members[2] = members[2] with { Content = ComputeSums(members[0], members[1]) };
         return await TarAsync(members);
     }
 
-    private static byte[] SumsOf(params Member[] members) =>
+    private static byte[] ComputeSums(params Member[] members) =>
         Encoding.ASCII.GetBytes(
             string.Concat(
                 members.Select(static it => $"{Convert.ToHexStringLower(SHA256.HashData(it.Content))}  {it.Name}\n")

@@ -39,13 +39,13 @@ public sealed class ReplySenderTests
             new(Asked, "b:8300", Suffrage.Voter),
             new(new ServerId("c"), "c:8300", Suffrage.Voter),
         ]);
-        var (rpc, request, reply) = ExchangeOf(kind);
+        var (rpc, request, reply) = BuildExchange(kind);
         var bytes = new ArrayBufferWriter<byte>();
         new CheckedServer(responder, address).Codec.WriteReply(rpc, reply, bytes);
         return new CheckedServer("a", "a:8300").Codec.ReadReply(request, bytes.WrittenSpan, group, out _);
     }
 
-    private static (RaftRpc Rpc, RaftMessage Request, RaftMessage Reply) ExchangeOf(string kind) =>
+    private static (RaftRpc Rpc, RaftMessage Request, RaftMessage Reply) BuildExchange(string kind) =>
         kind switch
         {
             "append" => (

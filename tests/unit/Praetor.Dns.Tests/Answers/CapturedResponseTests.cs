@@ -46,7 +46,7 @@ public sealed class CapturedResponseTests
         );
         var imported = catalog.AddNode("en", "10.7.7.7") with { PeerName = "east" };
         catalog.Add(imported, new NodeService { Service = "edge", Port = 7 }, HealthStatus.Passing);
-        var capture = Capture.Of(id);
+        var capture = Capture.Get(id);
 
         var response = new Client(catalog, Client.Settings, now).AskRaw(capture.Question);
 

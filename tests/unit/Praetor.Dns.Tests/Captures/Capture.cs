@@ -9,7 +9,7 @@ public sealed record Capture(string Id, byte[] Question, byte[] Response)
 
     public static IEnumerable<Capture> All => ById.Values;
 
-    public static Capture Of(string id) => ById[id];
+    public static Capture Get(string id) => ById[id];
 
     private static SortedList<string, Capture> Load()
     {

@@ -31,7 +31,7 @@ public sealed record Decoded(
         var question = "";
         if (counts[0] == 1)
         {
-            question = $"{Name(message, ref position)} {TypeOf(U16(message, ref position))}";
+            question = $"{Name(message, ref position)} {FormatType(U16(message, ref position))}";
             position += 2;
         }
 
@@ -89,7 +89,7 @@ public sealed record Decoded(
         position = end;
         return type == 41
             ? $"OPT {size} {data}".TrimEnd()
-            : string.Create(CultureInfo.InvariantCulture, $"{owner} {ttl} {TypeOf(type)} {data}");
+            : string.Create(CultureInfo.InvariantCulture, $"{owner} {ttl} {FormatType(type)} {data}");
     }
 
     private static string Soa(ReadOnlySpan<byte> message, ref int position)
@@ -138,7 +138,7 @@ public sealed record Decoded(
         return BinaryPrimitives.ReadUInt16BigEndian(message[(position - 2)..]);
     }
 
-    private static string TypeOf(ushort type) =>
+    private static string FormatType(ushort type) =>
         type switch
         {
             1 => "A",

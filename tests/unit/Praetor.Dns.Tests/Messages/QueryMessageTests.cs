@@ -12,7 +12,7 @@ public sealed class QueryMessageTests
     [Fact]
     public void A_captured_query_is_read()
     {
-        var capture = Capture.Of("dns/0009");
+        var capture = Capture.Get("dns/0009");
 
         Assert.Equal(QueryOutcome.Question, QueryMessage.Read(capture.Question, out var query));
         Assert.Equal(DnsName.FromText("redis.service.consul")!, query.Name.ToArray());

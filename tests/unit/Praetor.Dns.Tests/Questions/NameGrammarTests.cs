@@ -101,7 +101,7 @@ public sealed class NameGrammarTests
             }
         );
 
-        Assert.Equal(ttl, ttls.Of(service));
+        Assert.Equal(ttl, ttls.Find(service));
     }
 
     [Fact]

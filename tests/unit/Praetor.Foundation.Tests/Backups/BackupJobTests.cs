@@ -250,7 +250,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
 
     void IBackupSource.Warn(string failure) => _warnings.Add(failure);
 
-    private static string NameAt(int minute) => BackupName.Of(DateTimeOffset.UnixEpoch.AddMinutes(minute));
+    private static string NameAt(int minute) => BackupName.Format(DateTimeOffset.UnixEpoch.AddMinutes(minute));
 
     private void Run(int minutes, GoodBackup? last = null) =>
         _world.Run(

@@ -60,7 +60,7 @@ public sealed class FilterBudgetTests
                 new FilterField<Note, string>("Text", FilterTypes.Text, static it => it.Text),
                 new FilterField<Note, IReadOnlyList<string>?>(
                     "Tags",
-                    FilterTypes.ListOf(FilterTypes.Text),
+                    FilterTypes.CreateList(FilterTypes.Text),
                     static it => it.Tags
                 )
             );

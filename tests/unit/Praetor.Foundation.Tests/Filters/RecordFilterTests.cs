@@ -19,7 +19,7 @@ public sealed class RecordFilterTests
                 new FilterField<Box, ulong>("Count", FilterTypes.UpTo(ulong.MaxValue), static it => it.Count),
                 new FilterField<Box, IReadOnlyList<long>?>(
                     "Sizes",
-                    FilterTypes.ListOf(FilterTypes.Number),
+                    FilterTypes.CreateList(FilterTypes.Number),
                     static it => [it.Size]
                 ),
                 new FilterField<Box, string>(
@@ -50,17 +50,17 @@ public sealed class RecordFilterTests
         "value \"a\" for selector \"Sizes\": strconv.ParseInt: parsing \"a\": invalid syntax"
     )]
     public void Numbers_have_the_sizes_of_Gos_fields(string text, string fault) =>
-        Assert.Equal($"Failed to coerce {fault}", ErrorOf(text));
+        Assert.Equal($"Failed to coerce {fault}", ReadError(text));
 
     [Fact]
     public void Filter_may_nest_a_hundred_levels_deep()
     {
         Assert.True(Read(Nested(99)).Matches(new Box(5, 0)));
-        Assert.Equal("the expression nests more than 100 levels deep", ErrorOf(Nested(100)));
-        Assert.Equal("the expression nests more than 100 levels deep", ErrorOf(Nested(30_000)));
+        Assert.Equal("the expression nests more than 100 levels deep", ReadError(Nested(100)));
+        Assert.Equal("the expression nests more than 100 levels deep", ReadError(Nested(30_000)));
         Assert.Equal(
             "the expression nests more than 100 levels deep",
-            ErrorOf(string.Concat(Enumerable.Repeat("not ", 16_000)) + "Size == 5")
+            ReadError(string.Concat(Enumerable.Repeat("not ", 16_000)) + "Size == 5")
         );
 
         static string Nested(int depth) => $"{new string('(', depth)}Size == 5{new string(')', depth)}";
@@ -73,7 +73,7 @@ public sealed class RecordFilterTests
 
         Assert.False(Read(text).Matches(new Box(5, 0)));
         Assert.True(Read(text + " or Size == 5").Matches(new Box(5, 0)));
-        Assert.Equal("the expression is longer than 65536 characters", ErrorOf(text + text));
+        Assert.Equal("the expression is longer than 65536 characters", ReadError(text + text));
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class RecordFilterTests
         Assert.True(Read(Large).Matches(new Box(5, 0)));
         Assert.Equal(
             "the regular expressions are too large together",
-            ErrorOf(string.Join(" or ", Enumerable.Repeat(Large, 50)))
+            ReadError(string.Join(" or ", Enumerable.Repeat(Large, 50)))
         );
     }
 
@@ -92,7 +92,7 @@ public sealed class RecordFilterTests
     public void Parsing_limit_applies_to_all_regular_expressions_of_a_filter_together() =>
         Assert.Equal(
             "the regular expressions are too large together",
-            ErrorOf(string.Join(" or ", Enumerable.Repeat(@"Name matches `(?i)\pL`", 100)))
+            ReadError(string.Join(" or ", Enumerable.Repeat(@"Name matches `(?i)\pL`", 100)))
         );
 
     [Theory]
@@ -131,6 +131,6 @@ public sealed class RecordFilterTests
             ? filter
             : throw new InvalidOperationException(error.Reason);
 
-    private static string ErrorOf(string text) =>
+    private static string ReadError(string text) =>
         RecordFilter.TryRead<Box>(text, CancellationToken.None, out _, out var error) ? "" : error.Reason;
 }

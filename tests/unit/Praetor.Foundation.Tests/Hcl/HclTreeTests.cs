@@ -43,7 +43,7 @@ public sealed class HclTreeTests
     public void Parser_gives_the_same_tree_as_the_HCL_parser_of_HashiCorp(string text, string tree)
     {
         Assert.True(HclTree.TryRead(text, out var node, out var error), error);
-        Assert.Equal(tree, TreeText.Of(node));
+        Assert.Equal(tree, TreeText.Format(node));
     }
 
     [Theory]

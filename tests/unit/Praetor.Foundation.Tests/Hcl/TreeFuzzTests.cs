@@ -24,7 +24,7 @@ public sealed class TreeFuzzTests
             {
                 var isRead = HclTree.TryRead(text, out var node, out var error);
                 Assert.Equal(isRead, error.Length == 0);
-                Assert.NotNull(TreeText.Of(node));
+                Assert.NotNull(TreeText.Format(node));
                 JsonTree.TryRead(text, out _, out _);
                 return isRead;
             }

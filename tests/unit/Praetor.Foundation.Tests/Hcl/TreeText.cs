@@ -6,13 +6,13 @@ namespace Praetor.Foundation.Tests.Hcl;
 /// <summary>Shows a tree on one line, so that tests can compare it.</summary>
 internal static class TreeText
 {
-    public static string Of(ValueNode node) =>
+    public static string Format(ValueNode node) =>
         node switch
         {
             ObjectNode value => "{"
-                + string.Join(", ", value.Entries.Select(entry => $"{entry.Key}: {Of(entry.Value)}"))
+                + string.Join(", ", value.Entries.Select(entry => $"{entry.Key}: {Format(entry.Value)}"))
                 + "}",
-            ListNode list => "[" + string.Join(", ", list.Items.Select(Of)) + "]",
+            ListNode list => "[" + string.Join(", ", list.Items.Select(Format)) + "]",
             TextNode text => "'" + text.Text + "'",
             NumberNode { Whole: { } whole } => whole.ToString(CultureInfo.InvariantCulture),
             NumberNode number => number.Value.ToString("R", CultureInfo.InvariantCulture) + "f",

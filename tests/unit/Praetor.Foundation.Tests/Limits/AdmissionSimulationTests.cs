@@ -24,9 +24,9 @@ public sealed class AdmissionSimulationTests
         Identify = static (token, address) =>
             token switch
             {
-                "" => ClientId.OfAddress(address, ClientLevel.Anonymous),
-                "invented" => ClientId.OfAddress(address),
-                _ => ClientId.OfToken(token),
+                "" => ClientId.FromAddress(address, ClientLevel.Anonymous),
+                "invented" => ClientId.FromAddress(address),
+                _ => ClientId.FromToken(token),
             },
     };
 

@@ -17,8 +17,8 @@ public sealed class ByteBudgetTests
     [Fact]
     public async Task Single_client_may_use_the_whole_budget_but_another_client_still_gets_a_minimum()
     {
-        using var large = ClaimOf("a");
-        using var small = ClaimOf("b");
+        using var large = CreateClaim("a");
+        using var small = CreateClaim("b");
 
         Assert.True(await large.ResizeAsync(BytesMax, default));
         Assert.False(await large.ResizeAsync(BytesMax + 1, default));
@@ -29,9 +29,9 @@ public sealed class ByteBudgetTests
     [Fact]
     public async Task Free_memory_goes_to_the_client_that_holds_least_and_the_other_waits_until_its_deadline()
     {
-        using var held = ClaimOf("a");
-        using var earlier = ClaimOf("a");
-        using var later = ClaimOf("b");
+        using var held = CreateClaim("a");
+        using var earlier = CreateClaim("a");
+        using var later = CreateClaim("b");
         Assert.True(held.TryResize(BytesMax));
         var earlierWait = earlier.ResizeAsync(1000, default).AsTask();
         var laterWait = later.ResizeAsync(1000, default).AsTask();
@@ -46,9 +46,9 @@ public sealed class ByteBudgetTests
     [Fact]
     public async Task Running_request_grows_without_waiting_and_new_requests_leave_memory_for_it()
     {
-        using var begun = ClaimOf("a");
+        using var begun = CreateClaim("a");
         Assert.True(begun.TryResize(200));
-        var admitted = Enumerable.Range(0, 100).Count(n => ClaimOf($"{n}").TryResize(200, isNew: true));
+        var admitted = Enumerable.Range(0, 100).Count(n => CreateClaim($"{n}").TryResize(200, isNew: true));
 
         var fitting = begun.ResizeAsync(BytesMax / 2, default).AsTask();
         var excessive = begun.ResizeAsync(BytesMax, default).AsTask();
@@ -64,7 +64,7 @@ public sealed class ByteBudgetTests
         foreach (var name in (string[])["older", "newer", "fast"])
         {
             _clock.Advance(TimeSpan.FromSeconds(3));
-            var claim = ClaimOf(name);
+            var claim = CreateClaim(name);
             Assert.True(claim.TryResize(BytesMax / 4));
             claim.BeginTransfer(() => disconnected.Add(name));
         }
@@ -72,11 +72,11 @@ public sealed class ByteBudgetTests
         _queue.Rebalance(stateBytes: 0, restoringBytes: 0);
         Assert.Empty(disconnected);
 
-        using var other = ClaimOf("other");
+        using var other = CreateClaim("other");
         Assert.False(other.TryResize(BytesMax / 2));
         _queue.Rebalance(stateBytes: 0, restoringBytes: 0);
         Assert.Equal(["newer"], disconnected);
     }
 
-    private BudgetClaim ClaimOf(string token) => _queue.GetClient(ClientId.OfToken(token)).NewClaim(bytesFree: 0);
+    private BudgetClaim CreateClaim(string token) => _queue.GetClient(ClientId.FromToken(token)).NewClaim(bytesFree: 0);
 }

@@ -16,13 +16,13 @@ public sealed class ClientCountsTests
         var taken = 0;
         for (var n = 0; n < 2 * TotalMax; n++)
         {
-            taken += places.TryEnter(AddressOf(n), PerClientMax) ? 1 : 0;
+            taken += places.TryEnter(ComputeAddress(n), PerClientMax) ? 1 : 0;
         }
 
         Assert.Equal(TotalMax, taken);
-        places.Leave(AddressOf(0));
-        Assert.True(places.TryEnter(AddressOf(5000), PerClientMax));
-        Assert.False(places.TryEnter(AddressOf(5001), PerClientMax));
+        places.Leave(ComputeAddress(0));
+        Assert.True(places.TryEnter(ComputeAddress(5000), PerClientMax));
+        Assert.False(places.TryEnter(ComputeAddress(5001), PerClientMax));
     }
 
     [Fact]
@@ -31,14 +31,14 @@ public sealed class ClientCountsTests
         var places = new ClientCounts<IPAddress>(TotalMax);
         for (var n = 0; n < PerClientMax; n++)
         {
-            Assert.True(places.TryEnter(AddressOf(1), PerClientMax));
+            Assert.True(places.TryEnter(ComputeAddress(1), PerClientMax));
         }
 
-        Assert.False(places.TryEnter(AddressOf(1), PerClientMax));
-        Assert.True(places.TryEnter(AddressOf(2), PerClientMax));
-        places.Leave(AddressOf(1));
-        Assert.True(places.TryEnter(AddressOf(1), PerClientMax));
+        Assert.False(places.TryEnter(ComputeAddress(1), PerClientMax));
+        Assert.True(places.TryEnter(ComputeAddress(2), PerClientMax));
+        places.Leave(ComputeAddress(1));
+        Assert.True(places.TryEnter(ComputeAddress(1), PerClientMax));
     }
 
-    private static IPAddress AddressOf(int number) => new([10, 0, (byte)(number >> 8), (byte)number]);
+    private static IPAddress ComputeAddress(int number) => new([10, 0, (byte)(number >> 8), (byte)number]);
 }

@@ -73,14 +73,14 @@ public sealed class FairQueueTests
     [Fact]
     public async Task Request_is_rejected_after_its_deadline_and_leaves_the_slot_free()
     {
-        var rejected = Rejections.TotalOf(RejectionReason.QueueTimeout);
+        var rejected = Rejections.GetTotal(RejectionReason.QueueTimeout);
         Assert.Null(await AdmitAsync(Anonymous(1)));
         var late = AdmitAsync(Anonymous(2));
 
         await RunAsync(Anonymous(1), 2 * _queue.Timeout);
 
         Assert.Equal(RejectionReason.QueueTimeout, await late);
-        Assert.True(Rejections.TotalOf(RejectionReason.QueueTimeout) > rejected);
+        Assert.True(Rejections.GetTotal(RejectionReason.QueueTimeout) > rejected);
         Assert.True(AdmitAsync(Anonymous(2)).IsCompleted);
     }
 
@@ -235,8 +235,8 @@ public sealed class FairQueueTests
             close: null
         );
 
-    private QueueClient Token(string accessor) => _queue.GetClient(ClientId.OfToken(accessor));
+    private QueueClient Token(string accessor) => _queue.GetClient(ClientId.FromToken(accessor));
 
     private QueueClient Anonymous(int address) =>
-        _queue.GetClient(ClientId.OfAddress(new IPAddress(address), ClientLevel.Anonymous));
+        _queue.GetClient(ClientId.FromAddress(new IPAddress(address), ClientLevel.Anonymous));
 }

@@ -13,7 +13,7 @@ public sealed class MemoryAccountTests
 
     private readonly FairQueue _queue = new(processors: 1, new MemoryAccount(HeapBytes, HeapBytes), new TimerClock())
     {
-        Identify = static (token, _) => ClientId.OfToken(token),
+        Identify = static (token, _) => ClientId.FromToken(token),
     };
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class MemoryAccountTests
     [Fact]
     public void Anonymous_clients_leave_room_for_the_queries_of_a_busy_token()
     {
-        Fill(_queue.GetClient(ClientId.OfAddress(null, ClientLevel.Anonymous)), RequestKind.Brief);
+        Fill(_queue.GetClient(ClientId.FromAddress(null, ClientLevel.Anonymous)), RequestKind.Brief);
 
         Assert.InRange(Fill(Token("busy"), RequestKind.BlockingQuery), 1000, 10_000);
     }
@@ -81,7 +81,7 @@ public sealed class MemoryAccountTests
     {
         for (var number = 0; number < 100; number++)
         {
-            Fill(_queue.GetClient(ClientId.OfAddress(new IPAddress(number))), RequestKind.Exempt);
+            Fill(_queue.GetClient(ClientId.FromAddress(new IPAddress(number))), RequestKind.Exempt);
             Fill(Token($"{number}"), RequestKind.Read);
             Fill(Token($"{number}"), RequestKind.LockQuery);
         }

@@ -30,7 +30,7 @@ public sealed partial class SizeLimitsTests
     public void Reference_page_matches_the_table()
     {
         var path = Path.Combine(Root(), "docs/reference/limits.md");
-        var page = PageOf(File.ReadAllText(Path.Combine(Root(), "src/Praetor.Foundation/Limits/SizeLimits.cs")));
+        var page = RenderPage(File.ReadAllText(Path.Combine(Root(), "src/Praetor.Foundation/Limits/SizeLimits.cs")));
         if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_DOCS") == "1")
         {
             File.WriteAllText(path, page);
@@ -42,15 +42,15 @@ public sealed partial class SizeLimitsTests
     [Fact]
     public void Rejection_is_counted()
     {
-        var before = Rejections.TotalOf(RejectionReason.SizeLimit);
+        var before = Rejections.GetTotal(RejectionReason.SizeLimit);
 
         Assert.Equal("too large", SizeLimits.Reject("too large"));
 
         // Other tests can count at the same time.
-        Assert.True(Rejections.TotalOf(RejectionReason.SizeLimit) > before);
+        Assert.True(Rejections.GetTotal(RejectionReason.SizeLimit) > before);
     }
 
-    private static string PageOf(string source)
+    private static string RenderPage(string source)
     {
         var page = new StringBuilder(Introduction);
         var section = typeof(SizeLimits);

@@ -13,12 +13,12 @@ public sealed class CipherSuiteNamesTests
     public void Names_are_translated_in_both_directions(string standard, string openSsl) =>
         Assert.Equal(
             (openSsl, standard),
-            (CipherSuiteNames.OpenSslNameOf(standard), CipherSuiteNames.SuiteOf(openSsl).ToString())
+            (CipherSuiteNames.ToOpenSslName(standard), CipherSuiteNames.FindSuite(openSsl).ToString())
         );
 
     [Theory]
     [InlineData("")]
     [InlineData("47")]
     [InlineData("DH-anon-AES128-SHA")]
-    public void Unknown_name_has_no_cipher_suite(string name) => Assert.Null(CipherSuiteNames.SuiteOf(name));
+    public void Unknown_name_has_no_cipher_suite(string name) => Assert.Null(CipherSuiteNames.FindSuite(name));
 }

@@ -56,8 +56,8 @@ public sealed class GossipPoolTests
             await world.UntilAsync(
                 "one has left and one has failed",
                 () =>
-                    members[0].StatusOf(members[1]) == MemberStatus.Left
-                    && members[0].StatusOf(members[2]) == MemberStatus.Failed
+                    members[0].FindStatus(members[1]) == MemberStatus.Left
+                    && members[0].FindStatus(members[2]) == MemberStatus.Failed
             );
             var view = members[0].Pool.View;
             Assert.Equal((1, 1), (view.CountMembers(MemberStatus.Left), view.CountMembers(MemberStatus.Failed)));
@@ -89,8 +89,8 @@ public sealed class GossipPoolTests
             );
             await members[0].Pool.ForceLeaveAsync("node-3", prune: false, CancellationToken.None);
             await members[0].Pool.ForceLeaveAsync("node-4", prune: true, CancellationToken.None);
-            Assert.Equal(MemberStatus.Left, members[0].StatusOf(members[2]));
-            Assert.Null(members[0].StatusOf(members[3]));
+            Assert.Equal(MemberStatus.Left, members[0].FindStatus(members[2]));
+            Assert.Null(members[0].FindStatus(members[3]));
             Assert.Equal(["node-4"], Changes(members[0], MemberChange.Reaped));
         });
 
@@ -274,7 +274,7 @@ public sealed class GossipPoolTests
             // One of those it knew is gone: it tries the other.
             await others[0].StopAsync();
             var again = world.Start(3, Remembering, disk);
-            await world.UntilAsync("it is back", () => again.StatusOf(others[1]) == MemberStatus.Alive);
+            await world.UntilAsync("it is back", () => again.FindStatus(others[1]) == MemberStatus.Alive);
             Assert.Single(again.Logs.Lines, static line => line.Text.Contains("Re-joined", StringComparison.Ordinal));
             Assert.Empty(again.TakeEvents().OfType<SerfEvent.User>());
         });
@@ -294,7 +294,7 @@ public sealed class GossipPoolTests
             await first.StopAsync();
             var again = world.Start(1, Configure, disk);
             await world.PassAsync(TimeSpan.FromSeconds(5));
-            Assert.Equal(rejoins ? MemberStatus.Alive : null, again.StatusOf(other));
+            Assert.Equal(rejoins ? MemberStatus.Alive : null, again.FindStatus(other));
         });
 
     [Fact]
@@ -366,7 +366,7 @@ public sealed class GossipPoolTests
         {
             var members = await world.StartPoolAsync(2);
             var (here, pool) = (members[0], members[0].Pool);
-            world.Network.SideOf = static address => address.GetAddressBytes()[3];
+            world.Network.GetSide = static address => address.GetAddressBytes()[3];
             Task[] waiting =
             [
                 pool.JoinAsync(["10.0.0.2:7946"], false, CancellationToken.None).AsTask(),
@@ -410,9 +410,9 @@ public sealed class GossipPoolTests
         _world.Run(async world =>
         {
             var members = await world.StartPoolAsync(3);
-            world.Network.SideOf = static address => address.GetAddressBytes()[3] / 3;
+            world.Network.GetSide = static address => address.GetAddressBytes()[3] / 3;
             await world.UntilAsync("the third has failed", () => See(members[..2], members[2..], MemberStatus.Failed));
-            world.Network.SideOf = static _ => 0;
+            world.Network.GetSide = static _ => 0;
             await world.UntilAsync("it is back", () => See(members, members, MemberStatus.Alive));
             await members[0].Pool.FireEventAsync("deploy", null, false, CancellationToken.None);
             await world.PassAsync(TimeSpan.FromSeconds(31));
@@ -452,20 +452,20 @@ public sealed class GossipPoolTests
                         Layers = new LayerOptions { Keyring = Keyring.Create(new byte[32], []).Ring },
                     }
             );
-            world.Network.SideOf = static address => address.GetAddressBytes()[3] / 3;
+            world.Network.GetSide = static address => address.GetAddressBytes()[3] / 3;
             await world.UntilAsync(
                 "each side has lost the other",
                 () =>
                     See(members[..2], members[2..], MemberStatus.Failed)
                     && See(members[2..], members[..2], MemberStatus.Failed)
             );
-            world.Network.SideOf = static _ => 0;
+            world.Network.GetSide = static _ => 0;
             await world.UntilAsync("all are back", () => See(members, members, MemberStatus.Alive));
             Assert.True(members.Sum(static it => it.Measurements["praetor.gossip.rejected"]) > 0);
         });
 
     private static bool See(PoolMember[] by, PoolMember[] of, MemberStatus status) =>
-        Array.TrueForAll(by, member => Array.TrueForAll(of, other => member.StatusOf(other) == status));
+        Array.TrueForAll(by, member => Array.TrueForAll(of, other => member.FindStatus(other) == status));
 
     private static PoolOptions Remembering(PoolOptions options) => options with { SnapshotPath = "local.snapshot" };
 

@@ -90,7 +90,7 @@ public sealed class NewAddressTests
             var address = members[0].Address;
             await members[0].StopAsync();
             var stalled = world.Network.Bind(address);
-            world.Network.Rejects = (from, to) => hasFirewall && NumberOf(from) == FirstNew && NumberOf(to) == 1;
+            world.Network.Rejects = (from, to) => hasFirewall && GetNumber(from) == FirstNew && GetNumber(to) == 1;
             var copy = world.Start(FirstNew, static it => Named(it, 0, "id"), disks[0]);
             await world.PassAsync(TimeSpan.FromSeconds(12));
 
@@ -145,9 +145,9 @@ public sealed class NewAddressTests
 
     private static Task CrashAsync(PoolWorld world, PoolMember[] first, OldAddress old)
     {
-        world.Network.SideOf = address => old != OldAddress.Refuses && NumberOf(address) <= first.Length ? 1 : 0;
+        world.Network.GetSide = address => old != OldAddress.Refuses && GetNumber(address) <= first.Length ? 1 : 0;
         world.Network.Rejects = (from, to) =>
-            old == OldAddress.IsVacantOnlyForNewHosts && NumberOf(from) >= FirstNew && NumberOf(to) <= first.Length;
+            old == OldAddress.IsVacantOnlyForNewHosts && GetNumber(from) >= FirstNew && GetNumber(to) <= first.Length;
         return Task.WhenAll(first.Select(static it => it.StopAsync()));
     }
 
@@ -165,7 +165,7 @@ public sealed class NewAddressTests
         return (world.World.Now - began).TotalSeconds;
     }
 
-    private static int NumberOf(IPAddress address) => address.GetAddressBytes()[^1];
+    private static int GetNumber(IPAddress address) => address.GetAddressBytes()[^1];
 
     private static bool Knows(PoolMember member, PoolMember other) =>
         member.Pool.View.Find(other.Name) is { Status: MemberStatus.Alive } known
@@ -179,7 +179,7 @@ public sealed class NewAddressTests
             {
                 Name = $"m{number}",
                 Tags = new Dictionary<string, string> { ["id"] = $"{id}-{number}" },
-                IdOf = static member => member.Tags.GetValueOrDefault("id"),
+                FindId = static member => member.Tags.GetValueOrDefault("id"),
                 Profile = SwimProfile.Lan,
             },
         };

@@ -69,7 +69,7 @@ public sealed class PoolPeersTests
         {
             var member = world.Start(1);
             await using var stream = await Outsider(world).DialAsync(member.Address, CancellationToken.None);
-            await stream.WriteAsync(FrameOf(length), CancellationToken.None);
+            await stream.WriteAsync(BuildFrame(length), CancellationToken.None);
             Assert.NotEmpty(await ReadAllAsync(stream));
             Assert.InRange(world.World.Now, TimeSpan.Zero, TimeSpan.FromMilliseconds(100));
         });
@@ -80,7 +80,7 @@ public sealed class PoolPeersTests
         {
             var member = world.Start(1);
             await using var stream = await Outsider(world).DialAsync(member.Address, CancellationToken.None);
-            await stream.WriteAsync(FrameOf(1000), CancellationToken.None);
+            await stream.WriteAsync(BuildFrame(1000), CancellationToken.None);
             var closed = ReadAllAsync(stream);
             while (!closed.IsCompleted)
             {
@@ -144,7 +144,7 @@ public sealed class PoolPeersTests
             for (var n = 0; n < 12; n++)
             {
                 var stream = await outsider.DialAsync(member.Address, CancellationToken.None);
-                await stream.WriteAsync(FrameOf(19 * 1024 * 1024), CancellationToken.None);
+                await stream.WriteAsync(BuildFrame(19 * 1024 * 1024), CancellationToken.None);
                 await stream.WriteAsync(new byte[16 * 1024 * 1024], CancellationToken.None);
                 streams.Add(stream);
             }
@@ -179,7 +179,7 @@ public sealed class PoolPeersTests
             await farAgain.JoinAsync(open);
             await world.PassAsync(TimeSpan.FromSeconds(40));
             Assert.Equal(3, member.Alive);
-            Assert.Null(member.StatusOf(farAgain));
+            Assert.Null(member.FindStatus(farAgain));
             Assert.True(member.Measurements["praetor.gossip.packet.rejected"] > 0);
         });
 
@@ -202,7 +202,7 @@ public sealed class PoolPeersTests
                 var options = new PoolOptions
                 {
                     Pool = "lan",
-                    Member = new SerfOptions { Name = "a", Address = GossipAddress.Of(transport.LocalAddress) },
+                    Member = new SerfOptions { Name = "a", Address = GossipAddress.FromEndPoint(transport.LocalAddress) },
                 };
                 var seams = new PoolSeams
                 {
@@ -252,7 +252,7 @@ public sealed class PoolPeersTests
 
     private static StreamCodec NewCodec() => new(new LayerOptions(), new SeededEntropy(new Random(1)));
 
-    private static byte[] FrameOf(uint length)
+    private static byte[] BuildFrame(uint length)
     {
         var frame = new byte[5];
         frame[0] = (byte)MessageKind.Encrypt;

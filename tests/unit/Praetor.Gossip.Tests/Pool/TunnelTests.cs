@@ -45,7 +45,7 @@ public sealed class TunnelTests
             tunnels.CloseAll();
             await world.UntilAsync("each is alone", () => members.All(static it => it.Alive == 1));
             await world.PassAsync(TimeSpan.FromMinutes(2));
-            Assert.Equal(MemberStatus.Failed, members[0].StatusOf(members[1]));
+            Assert.Equal(MemberStatus.Failed, members[0].FindStatus(members[1]));
 
             tunnels.IsDown = false;
             await world.UntilAsync("all are back", () => members.All(static it => it.Alive == 3));
@@ -80,7 +80,7 @@ public sealed class TunnelTests
         });
 
     [Fact]
-    public void Frame_consists_of_a_length_and_a_packet() => Assert.Equal([0, 0, 0, 2, 7, 8], PacketFrames.Of([7, 8]));
+    public void Frame_consists_of_a_length_and_a_packet() => Assert.Equal([0, 0, 0, 2, 7, 8], PacketFrames.Encode([7, 8]));
 
     [Theory]
     [InlineData("00010000")]

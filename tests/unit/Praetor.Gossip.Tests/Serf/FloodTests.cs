@@ -81,25 +81,25 @@ public sealed class FloodTests
         _network.Run(TimeSpan.FromSeconds(5));
         members[2].Step(new SerfInput.Leave());
         Assert.True(
-            _network.RunUntil(() => members[0].StatusOf(members[2]) == MemberStatus.Leaving, TimeSpan.FromSeconds(5))
+            _network.RunUntil(() => members[0].GetStatus(members[2]) == MemberStatus.Leaving, TimeSpan.FromSeconds(5))
         );
         members[0].Step(new SerfInput.ForceLeave(members[2].Name, Prune: true));
         Assert.True(_network.RunUntil(() => members[2].Core.HasLeft, TimeSpan.FromSeconds(20)));
         members[2].IsDown = true;
         _network.Run(TimeSpan.FromSeconds(20));
-        Assert.Equal(MemberStatus.None, members[0].StatusOf(members[2]));
+        Assert.Equal(MemberStatus.None, members[0].GetStatus(members[2]));
     }
 
     private static void Hear(GossipMember member, SerfMessage message) =>
         member.Step(
-            new SwimInput.PacketReceived(GossipMember.AddressOf(2), [new SwimMessage.User(SerfCodec.Encode(message))])
+            new SwimInput.PacketReceived(GossipMember.ComputeAddress(2), [new SwimMessage.User(SerfCodec.Encode(message))])
         );
 
     private static void Come(GossipMember member, string name, int number) =>
         member.Step(
             new SwimInput.PacketReceived(
-                GossipMember.AddressOf(2),
-                [new SwimMessage.Alive(1, name, GossipMember.AddressOf(number)) { Versions = ProtocolVersions.Serf }]
+                GossipMember.ComputeAddress(2),
+                [new SwimMessage.Alive(1, name, GossipMember.ComputeAddress(number)) { Versions = ProtocolVersions.Serf }]
             )
         );
 }

@@ -13,7 +13,7 @@ public sealed class QueryFilterTests
         Assert.Equal(
             fits,
             QueryFilter.AllFit(
-                [.. Enumerable.Repeat(QueryFilter.OfTag("role", ".*"), count)],
+                [.. Enumerable.Repeat(QueryFilter.EncodeTagFilter("role", ".*"), count)],
                 "a",
                 new Dictionary<string, string>()
             )

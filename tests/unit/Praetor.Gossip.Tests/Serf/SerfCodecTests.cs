@@ -23,7 +23,7 @@ public sealed class SerfCodecTests
         {
             var message = SerfReader.Decode(bytes);
             seen.Add((SerfKind)bytes[0]);
-            Assert.Equal(Canonical.Of(bytes.AsSpan(1), 1), Canonical.Of(SerfCodec.Encode(message).AsSpan(1), 1));
+            Assert.Equal(Canonical.Format(bytes.AsSpan(1), 1), Canonical.Format(SerfCodec.Encode(message).AsSpan(1), 1));
             Assert.Equal(bytes[0], SerfCodec.Encode(message)[0]);
         }
 
@@ -47,8 +47,8 @@ public sealed class SerfCodecTests
             metas,
             meta =>
                 Assert.Equal(
-                    Canonical.Of(meta.AsSpan(1), 1),
-                    Canonical.Of(TagsCodec.Encode(TagsCodec.Decode(meta)).AsSpan(1), 1)
+                    Canonical.Format(meta.AsSpan(1), 1),
+                    Canonical.Format(TagsCodec.Encode(TagsCodec.Decode(meta)).AsSpan(1), 1)
                 )
         );
     }
@@ -68,8 +68,8 @@ public sealed class SerfCodecTests
     public void Query_filters_match_node_names_and_tags(string name, string role, bool fits)
     {
         var tags = WireMap.From([KeyValuePair.Create("role", role)]);
-        var nodes = QueryFilter.OfNodes(["n1", "n2"]);
-        var tag = QueryFilter.OfTag("role", "w.*");
+        var nodes = QueryFilter.EncodeNodeFilter(["n1", "n2"]);
+        var tag = QueryFilter.EncodeTagFilter("role", "w.*");
 
         Assert.Equal(fits, QueryFilter.Fits(nodes, name, tags) && QueryFilter.Fits(tag, name, tags));
     }
@@ -78,7 +78,7 @@ public sealed class SerfCodecTests
     [InlineData("(")]
     [InlineData("(a)\\1")]
     public void Invalid_expression_matches_no_member(string expression) =>
-        Assert.False(QueryFilter.Fits(QueryFilter.OfTag("role", expression), "n", WireMap<string>.Empty));
+        Assert.False(QueryFilter.Fits(QueryFilter.EncodeTagFilter("role", expression), "n", WireMap<string>.Empty));
 
     [Theory]
     [InlineData("")]

@@ -66,7 +66,7 @@ public sealed class SnapshotFileTests
         var disk = DiskWith(Encoding.UTF8.GetBytes("clock: 5\nalive: n2 10.0.0.2:7946\nclock: 6"));
         using (var file = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false))
         {
-            file.Append([new SnapshotLine.Alive("n3", GossipMember.AddressOf(3))]);
+            file.Append([new SnapshotLine.Alive("n3", GossipMember.ComputeAddress(3))]);
         }
 
         using var again = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
@@ -83,7 +83,7 @@ public sealed class SnapshotFileTests
         {
             file.Append([
                 new SnapshotLine.Clock(SnapshotClock.Events, time),
-                new SnapshotLine.Alive("n" + time % 10, GossipMember.AddressOf(3)),
+                new SnapshotLine.Alive("n" + time % 10, GossipMember.ComputeAddress(3)),
             ]);
             if (file.IsCompactionDue)
             {
@@ -106,7 +106,7 @@ public sealed class SnapshotFileTests
         using (var file = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false))
         {
             file.Append([new SnapshotLine.Leave()]);
-            file.Append([new SnapshotLine.Alive("n3", GossipMember.AddressOf(3))]);
+            file.Append([new SnapshotLine.Alive("n3", GossipMember.ComputeAddress(3))]);
         }
 
         using var again = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
@@ -139,7 +139,7 @@ public sealed class SnapshotFileTests
             Assert.Throws<StorageException>(file.Compact);
         }
 
-        file.Append([new SnapshotLine.Alive("n3", GossipMember.AddressOf(3))]);
+        file.Append([new SnapshotLine.Alive("n3", GossipMember.ComputeAddress(3))]);
 
         using var again = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
         Assert.Equal(["n3"], again.State.Members.Keys);

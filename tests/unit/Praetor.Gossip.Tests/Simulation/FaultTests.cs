@@ -25,20 +25,20 @@ public sealed class FaultTests
         {
             network.Loss = 0.3 * network.Random.NextDouble();
             var side = network.Random.Next(4);
-            network.SideOf = member => side == 0 ? member.Number % 2 : 0;
+            network.GetSide = member => side == 0 ? member.Number % 2 : 0;
             network.Members[network.Random.Next(12)].Pause(TimeSpan.FromSeconds(10));
             network.Run(TimeSpan.FromSeconds(15));
             CheckIncarnations(network, incarnations);
         }
 
         network.Loss = 0;
-        network.SideOf = static _ => 0;
+        network.GetSide = static _ => 0;
         Assert.True(
             network.RunUntil(
-                () => network.Members.TrueForAll(member => member.Core.Members.CountOf(MemberStatus.Alive) == 12),
+                () => network.Members.TrueForAll(member => member.Core.Members.CountByStatus(MemberStatus.Alive) == 12),
                 TimeSpan.FromMinutes(10)
             ),
-            string.Join(' ', network.Members.Select(member => member.Core.Members.CountOf(MemberStatus.Alive)))
+            string.Join(' ', network.Members.Select(member => member.Core.Members.CountByStatus(MemberStatus.Alive)))
         );
         CheckIncarnations(network, incarnations);
     }
@@ -104,12 +104,12 @@ public sealed class FaultTests
                 };
             }
 
-            network.SideOf = member => member == isolated ? 1 : 0;
+            network.GetSide = member => member == isolated ? 1 : 0;
             network.Run(TimeSpan.FromSeconds(2 + seed * 0.3));
-            network.SideOf = static _ => 0;
+            network.GetSide = static _ => 0;
             network.Run(TimeSpan.FromMinutes(3));
 
-            Assert.All(network.Members, member => Assert.Equal(6, member.Core.Members.CountOf(MemberStatus.Alive)));
+            Assert.All(network.Members, member => Assert.Equal(6, member.Core.Members.CountByStatus(MemberStatus.Alive)));
         }
 
         // Gossip is probabilistic, so a member can still miss a refutation. With dead messages, 104 seeds failed.

@@ -30,7 +30,7 @@ public sealed class HostilePeerTests
         {
             if (TryDecode(ofPackets.Next(), isStream: false) is { } message)
             {
-                member.Step(new SwimInput.PacketReceived(GossipMember.AddressOf(2), [message]));
+                member.Step(new SwimInput.PacketReceived(GossipMember.ComputeAddress(2), [message]));
             }
 
             if (round % 10 == 0 && TryDecode(ofStreams.Next(), isStream: true) is { } request)
@@ -43,7 +43,7 @@ public sealed class HostilePeerTests
 
         member.Notices.Clear();
         Assert.Equal(NodeState.Alive, member.Core.Swim.Self.State);
-        Assert.Equal(MemberStatus.Alive, member.StatusOf(member));
+        Assert.Equal(MemberStatus.Alive, member.GetStatus(member));
         Assert.InRange(member.Core.Intents.Count, 0, 4096);
     }
 
@@ -51,7 +51,7 @@ public sealed class HostilePeerTests
     public void Members_survive_corrupted_traffic_in_every_kind_of_pool()
     {
         // A slice of what the scenario gossip-fuzz does a million times, which measures memory too.
-        foreach (var fuzz in GossipFuzz.OfAllPools(seed: TestSeeds.Shift(7)))
+        foreach (var fuzz in GossipFuzz.CreateForAllPools(seed: TestSeeds.Shift(7)))
         {
             for (var round = 0; round < 2000; round++)
             {
@@ -70,11 +70,11 @@ public sealed class HostilePeerTests
         var member = new GossipMember(network, 1, SwimProfile.Lan, options => options with { MembersMax = 10 });
         for (var name = 0; name < 100; name++)
         {
-            var lie = new SwimMessage.Alive(1, $"ghost-{name}", GossipMember.AddressOf(100 + name))
+            var lie = new SwimMessage.Alive(1, $"ghost-{name}", GossipMember.ComputeAddress(100 + name))
             {
                 Versions = ProtocolVersions.Serf,
             };
-            member.Step(new SwimInput.PacketReceived(GossipMember.AddressOf(2), [lie]));
+            member.Step(new SwimInput.PacketReceived(GossipMember.ComputeAddress(2), [lie]));
             network.Run(TimeSpan.FromSeconds(30));
         }
 
@@ -94,7 +94,7 @@ public sealed class HostilePeerTests
         members[1].Step(new SwimInput.PacketReceived(members[0].Address, [new SwimMessage.User(prune)]));
         network.Run(TimeSpan.FromSeconds(20));
 
-        Assert.Equal(MemberStatus.Left, members[1].StatusOf(members[1]));
+        Assert.Equal(MemberStatus.Left, members[1].GetStatus(members[1]));
         Assert.True(members[1].Core.HasLeft);
     }
 
@@ -106,7 +106,7 @@ public sealed class HostilePeerTests
         var network = new GossipNetwork(1);
         var member = new GossipMember(network, 1, SwimProfile.Lan);
         var lie = SerfCodec.Encode(new SerfMessage.UserEvent(time, "lie"));
-        member.Step(new SwimInput.PacketReceived(GossipMember.AddressOf(2), [new SwimMessage.User(lie)]));
+        member.Step(new SwimInput.PacketReceived(GossipMember.ComputeAddress(2), [new SwimMessage.User(lie)]));
         Assert.Null(member.Step(new SerfInput.FireEvent("truth", null, Coalesces: false)));
 
         Assert.Contains(member.Events.OfType<SerfEvent.User>(), it => it.Name == "truth");

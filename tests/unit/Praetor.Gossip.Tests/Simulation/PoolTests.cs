@@ -22,7 +22,7 @@ public sealed class PoolTests
     {
         var members = Joined(6);
 
-        Assert.All(members, member => Assert.Equal(6, member.Core.Members.CountOf(MemberStatus.Alive)));
+        Assert.All(members, member => Assert.Equal(6, member.Core.Members.CountByStatus(MemberStatus.Alive)));
         Assert.All(members[1..], member => Assert.Equal([new JoinEnd(0, null)], member.Joins));
     }
 
@@ -38,8 +38,8 @@ public sealed class PoolTests
 
         foreach (var member in members.Except([members[1], members[2]]))
         {
-            Assert.Equal(MemberStatus.Left, member.StatusOf(members[1]));
-            Assert.Equal(MemberStatus.Failed, member.StatusOf(members[2]));
+            Assert.Equal(MemberStatus.Left, member.GetStatus(members[1]));
+            Assert.Equal(MemberStatus.Failed, member.GetStatus(members[2]));
         }
     }
 
@@ -56,11 +56,11 @@ public sealed class PoolTests
         var (runner, believer) = (members[0], members[1]);
         runner.Core.Members.Intend(new SerfMessage.Join(100, runner.Name));
         believer.Core.Members.Intend(new SerfMessage.Leave(100 + aheadOfItsOwn, runner.Name, Prune: false));
-        Assert.Equal(MemberStatus.Leaving, believer.StatusOf(runner));
+        Assert.Equal(MemberStatus.Leaving, believer.GetStatus(runner));
 
         _network.Run(TimeSpan.FromMinutes(2));
 
-        Assert.All(members, member => Assert.Equal(MemberStatus.Alive, member.StatusOf(runner)));
+        Assert.All(members, member => Assert.Equal(MemberStatus.Alive, member.GetStatus(runner)));
         // Agents of Consul have no timeout, and need a later join.
         Assert.True(aheadOfItsOwn == 0 || believer.Core.Members.Find(runner.Name)!.StatusTime > 100 + aheadOfItsOwn);
     }
@@ -87,7 +87,7 @@ public sealed class PoolTests
         _network.Run(TimeSpan.FromSeconds(15));
         first.Step(new SerfInput.Leave());
         _network.Run(TimeSpan.FromSeconds(15));
-        Assert.Equal(MemberStatus.Left, members[0].StatusOf(first));
+        Assert.Equal(MemberStatus.Left, members[0].GetStatus(first));
     }
 
     /// <summary>
@@ -100,7 +100,7 @@ public sealed class PoolTests
         static SerfOptions WithIds(SerfOptions options) =>
             options with
             {
-                IdOf = static member => member.Name is "node-2" or "node-9" ? "copied" : null,
+                FindId = static member => member.Name is "node-2" or "node-9" ? "copied" : null,
             };
         var members = Joined(4, configure: WithIds);
         var original = members.Single(static it => it.Name == "node-2");
@@ -108,11 +108,11 @@ public sealed class PoolTests
         var copy = new GossipMember(_network, 9, SwimProfile.Lan);
         copy.Join(seed);
         _network.Run(TimeSpan.FromMinutes(1));
-        Assert.All(members, member => Assert.Equal(MemberStatus.None, member.StatusOf(copy)));
+        Assert.All(members, member => Assert.Equal(MemberStatus.None, member.GetStatus(copy)));
         Assert.Contains(seed.Notices, static it => it is { Kind: SwimNoticeKind.IdConflict, Node: "node-9" });
 
         original.IsDown = true;
-        Assert.True(_network.RunUntil(() => seed.StatusOf(copy) == MemberStatus.Alive, TimeSpan.FromMinutes(5)));
+        Assert.True(_network.RunUntil(() => seed.GetStatus(copy) == MemberStatus.Alive, TimeSpan.FromMinutes(5)));
     }
 
     [Theory]
@@ -126,7 +126,7 @@ public sealed class PoolTests
         members[0].Step(new SerfInput.ForceLeave(members[3].Name, prune));
         _network.Run(TimeSpan.FromSeconds(5));
 
-        Assert.All(members[..3], member => Assert.Equal(status, member.StatusOf(members[3]).ToString()));
+        Assert.All(members[..3], member => Assert.Equal(status, member.GetStatus(members[3]).ToString()));
     }
 
     /// <summary>
@@ -146,7 +146,7 @@ public sealed class PoolTests
         members[0].Step(new SerfInput.ForceLeave(members[3].Name, Prune: true));
         _network.Run(TimeSpan.FromSeconds(5));
 
-        Assert.All(members[..3], member => Assert.Equal(MemberStatus.None, member.StatusOf(members[3])));
+        Assert.All(members[..3], member => Assert.Equal(MemberStatus.None, member.GetStatus(members[3])));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class PoolTests
         members[0].Step(new SerfInput.ForceLeave(members[3].Name, Prune: false));
         _network.Run(TimeSpan.FromSeconds(10));
 
-        Assert.All(members, member => Assert.Equal(MemberStatus.Alive, member.StatusOf(members[3])));
+        Assert.All(members, member => Assert.Equal(MemberStatus.Alive, member.GetStatus(members[3])));
     }
 
     [Fact]
@@ -165,11 +165,11 @@ public sealed class PoolTests
         var members = Joined(4);
         members[0].Step(new SerfInput.ForceLeave(members[3].Name, Prune: true));
         _network.Run(TimeSpan.FromSeconds(10));
-        Assert.All(members, member => Assert.Equal(MemberStatus.Alive, member.StatusOf(members[3])));
+        Assert.All(members, member => Assert.Equal(MemberStatus.Alive, member.GetStatus(members[3])));
 
         members[3].IsDown = true;
         _network.Run(TimeSpan.FromSeconds(60));
-        Assert.All(members[..3], member => Assert.Equal(MemberStatus.Failed, member.StatusOf(members[3])));
+        Assert.All(members[..3], member => Assert.Equal(MemberStatus.Failed, member.GetStatus(members[3])));
     }
 
     [Theory]
@@ -192,7 +192,7 @@ public sealed class PoolTests
         );
         network.Members[2].IsDown = true;
         network.Run(TimeSpan.FromMinutes(5));
-        Assert.Equal(MemberStatus.Alive, network.Members[0].StatusOf(network.Members[2]));
+        Assert.Equal(MemberStatus.Alive, network.Members[0].GetStatus(network.Members[2]));
 
         network = new GossipNetwork(1);
         var silent = SwimProfile.Lan with
@@ -207,7 +207,7 @@ public sealed class PoolTests
         ];
         members[1].Join(members[0]);
         network.Run(TimeSpan.FromMinutes(5));
-        Assert.Equal(MemberStatus.Alive, members[0].StatusOf(members[1]));
+        Assert.Equal(MemberStatus.Alive, members[0].GetStatus(members[1]));
     }
 
     [Fact]
@@ -290,7 +290,7 @@ public sealed class PoolTests
             .Step(
                 new SerfInput.StartQuery(77, "uptime", null)
                 {
-                    Filters = [QueryFilter.OfTag("role", "^web$")],
+                    Filters = [QueryFilter.EncodeTagFilter("role", "^web$")],
                     WantsAcks = true,
                     RelayFactor = 2,
                 }
@@ -316,7 +316,7 @@ public sealed class PoolTests
     [Fact]
     public void Each_step_writes_its_effects_only_to_the_object_that_it_was_given()
     {
-        var options = new SerfOptions { Name = "n1", Address = GossipMember.AddressOf(1) };
+        var options = new SerfOptions { Name = "n1", Address = GossipMember.ComputeAddress(1) };
         var core = new SerfCore(options, new Random(1), TimeSpan.Zero);
         var first = new SerfEffects();
         core.Step(new SerfInput.StartQuery(1, "q", null) { WantsAcks = true }, TimeSpan.Zero, first);
@@ -367,17 +367,17 @@ public sealed class PoolTests
     public void A_pool_that_was_cut_in_two_becomes_one_again()
     {
         var members = Joined(10);
-        _network.SideOf = member => member.Number % 2;
+        _network.GetSide = member => member.Number % 2;
         _network.Run(TimeSpan.FromMinutes(2));
-        Assert.Equal(5, members[0].Core.Members.CountOf(MemberStatus.Failed));
+        Assert.Equal(5, members[0].Core.Members.CountByStatus(MemberStatus.Failed));
 
-        _network.SideOf = static _ => 0;
+        _network.GetSide = static _ => 0;
         Assert.True(
             _network.RunUntil(
-                () => members.TrueForAll(member => member.Core.Members.CountOf(MemberStatus.Alive) == 10),
+                () => members.TrueForAll(member => member.Core.Members.CountByStatus(MemberStatus.Alive) == 10),
                 TimeSpan.FromMinutes(10)
             ),
-            string.Join(' ', members.Select(member => member.Core.Members.CountOf(MemberStatus.Alive)))
+            string.Join(' ', members.Select(member => member.Core.Members.CountByStatus(MemberStatus.Alive)))
         );
     }
 
@@ -389,14 +389,14 @@ public sealed class PoolTests
         _network.Run(TimeSpan.FromSeconds(5));
         members[3].IsDown = true;
         _network.Run(TimeSpan.FromSeconds(30));
-        Assert.Equal(MemberStatus.Failed, members[0].StatusOf(members[3]));
+        Assert.Equal(MemberStatus.Failed, members[0].GetStatus(members[3]));
 
         var again = new GossipMember(_network, 3, SwimProfile.Lan, remembered: members[3].Snapshot);
         Assert.Contains("node-1", members[3].Snapshot.Members.Keys);
         again.Join(members[1]);
         _network.Run(TimeSpan.FromSeconds(10));
 
-        Assert.Equal(MemberStatus.Alive, members[0].StatusOf(again));
+        Assert.Equal(MemberStatus.Alive, members[0].GetStatus(again));
         Assert.Empty(again.Events.OfType<SerfEvent.User>());
     }
 
@@ -416,11 +416,11 @@ public sealed class PoolTests
         _network.Run(TimeSpan.FromSeconds(20));
         members[1].IsDown = members[2].IsDown = true;
         _network.Run(TimeSpan.FromMinutes(6));
-        Assert.Equal(MemberStatus.None, members[0].StatusOf(members[1]));
-        Assert.Equal(MemberStatus.Failed, members[0].StatusOf(members[2]));
+        Assert.Equal(MemberStatus.None, members[0].GetStatus(members[1]));
+        Assert.Equal(MemberStatus.Failed, members[0].GetStatus(members[2]));
         _network.Run(TimeSpan.FromMinutes(6));
 
-        Assert.Equal(MemberStatus.None, members[0].StatusOf(members[2]));
+        Assert.Equal(MemberStatus.None, members[0].GetStatus(members[2]));
     }
 
     [Fact]
@@ -492,7 +492,7 @@ public sealed class PoolTests
         members.ForEach(member => member.Join(members[0]));
         network.Run(TimeSpan.FromSeconds(20));
 
-        Assert.All(members, member => Assert.Equal(4, member.Core.Members.CountOf(MemberStatus.Alive)));
+        Assert.All(members, member => Assert.Equal(4, member.Core.Members.CountByStatus(MemberStatus.Alive)));
         Assert.InRange(network.LargestPacket, 1, SwimProfile.Lan.PacketBytesMax);
     }
 

@@ -16,7 +16,7 @@ public sealed class MemberClaimsTests
         bench.Forget();
         bench.Hear(Alive(2));
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(2));
+        Assert.Equal(NodeState.Alive, bench.FindState(2));
         Assert.Equal(["joined n2"], bench.Events);
         Assert.Contains(bench.Told(), message => message is SwimMessage.Alive { Node: "n2" });
     }
@@ -49,7 +49,7 @@ public sealed class MemberClaimsTests
         var bench = new SwimBench { IsAdmitting = false };
         bench.Hear(Alive(2));
 
-        Assert.Null(bench.StateOf(2));
+        Assert.Null(bench.FindState(2));
     }
 
     [Fact]
@@ -58,8 +58,8 @@ public sealed class MemberClaimsTests
         var bench = WithNodes(2);
         bench.Hear(Suspect(1, from: 2, incarnation: 7));
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(1));
-        Assert.Equal(8u, bench.IncarnationOf(1));
+        Assert.Equal(NodeState.Alive, bench.FindState(1));
+        Assert.Equal(8u, bench.GetIncarnation(1));
         Assert.Equal(1, bench.Core.Awareness.Score);
         Assert.Contains(bench.Told(), message => message is SwimMessage.Alive { Node: "n1", Incarnation: 8 });
     }
@@ -70,8 +70,8 @@ public sealed class MemberClaimsTests
         var bench = WithNodes(2);
         bench.Hear(Dead(1, from: 2));
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(1));
-        Assert.Equal(2u, bench.IncarnationOf(1));
+        Assert.Equal(NodeState.Alive, bench.FindState(1));
+        Assert.Equal(2u, bench.GetIncarnation(1));
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class MemberClaimsTests
         var bench = WithNodes(2);
         bench.Hear(new SwimMessage.Alive(1, "n1", At(1)) { Meta = [44], Versions = ProtocolVersions.Serf });
 
-        Assert.Equal(2u, bench.IncarnationOf(1));
+        Assert.Equal(2u, bench.GetIncarnation(1));
         Assert.Equal([1], bench.Core.Self.Meta);
     }
 
@@ -90,7 +90,7 @@ public sealed class MemberClaimsTests
         var bench = WithNodes(2);
         bench.Hear(new SwimMessage.Alive(1, "n1", At(1)) { Meta = [1], Versions = ProtocolVersions.Serf });
 
-        Assert.Equal(1u, bench.IncarnationOf(1));
+        Assert.Equal(1u, bench.GetIncarnation(1));
         Assert.Equal(0, bench.Core.Awareness.Score);
     }
 
@@ -101,20 +101,20 @@ public sealed class MemberClaimsTests
     {
         var bench = WithNodes(2);
         bench.Hear(Suspect(2, from: 3));
-        Assert.Equal(NodeState.Suspect, bench.StateOf(2));
+        Assert.Equal(NodeState.Suspect, bench.FindState(2));
         bench.Hear(Alive(2, incarnation: 1));
-        Assert.Equal(NodeState.Suspect, bench.StateOf(2));
+        Assert.Equal(NodeState.Suspect, bench.FindState(2));
 
         bench.Hear(Alive(2, incarnation: 2));
-        Assert.Equal(NodeState.Alive, bench.StateOf(2));
+        Assert.Equal(NodeState.Alive, bench.FindState(2));
         Assert.Equal(TimeSpan.MaxValue, Deadline(bench));
 
         bench.Hear(Suspect(2, from: 3, incarnation: 2));
         bench.Pass(Deadline(bench) - bench.Now - TimeSpan.FromTicks(1));
-        Assert.Equal(NodeState.Suspect, bench.StateOf(2));
+        Assert.Equal(NodeState.Suspect, bench.FindState(2));
         bench.Core.Awareness.Apply(healthScore - bench.Core.Awareness.Score);
         bench.Pass(TimeSpan.FromTicks(1));
-        Assert.Equal(NodeState.Dead, bench.StateOf(2));
+        Assert.Equal(NodeState.Dead, bench.FindState(2));
         Assert.Equal(["left n2 Dead"], bench.Events);
         SwimMessage expected = healthScore == 0 ? new SwimMessage.Dead(2, "n2", "n1") : Suspect(2, 1, incarnation: 2);
         Assert.Equal(expected, Assert.Single(bench.Told()));
@@ -170,8 +170,8 @@ public sealed class MemberClaimsTests
         bench.Hear(Suspect(2, from: 3, incarnation: 4), Dead(2, from: 3, incarnation: 4));
         bench.Hear(Suspect(7, from: 3), Dead(7, from: 3));
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(2));
-        Assert.Null(bench.StateOf(7));
+        Assert.Equal(NodeState.Alive, bench.FindState(2));
+        Assert.Null(bench.FindState(7));
     }
 
     [Fact]
@@ -193,12 +193,12 @@ public sealed class MemberClaimsTests
         bench.Hear(Alive(2) with { Address = At(77) }, Alive(3) with { Address = At(78) });
 
         Assert.Equal(At(77), bench.Core.Table.Find("n2")!.Address);
-        Assert.Equal(NodeState.Dead, bench.StateOf(3));
+        Assert.Equal(NodeState.Dead, bench.FindState(3));
 
         bench.Pass(TimeSpan.FromSeconds(31));
         bench.Hear(Alive(3) with { Address = At(78) });
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(3));
+        Assert.Equal(NodeState.Alive, bench.FindState(3));
         Assert.Equal(At(78), bench.Core.Table.Find("n3")!.Address);
     }
 
@@ -214,7 +214,7 @@ public sealed class MemberClaimsTests
         );
 
         Assert.Empty(bench.Notices);
-        Assert.Equal(2u, bench.IncarnationOf(2));
+        Assert.Equal(2u, bench.GetIncarnation(2));
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public sealed class MemberClaimsTests
         Assert.Contains(bench.SentTo(2), message => message is SwimMessage.Dead { Node: "n1", From: "n1" });
 
         bench.Hear(new SwimMessage.Alive(9, "n1", At(1)));
-        Assert.Equal(NodeState.Left, bench.StateOf(1));
+        Assert.Equal(NodeState.Left, bench.FindState(1));
     }
 
     [Fact]
@@ -272,15 +272,15 @@ public sealed class MemberClaimsTests
     }
 
     private static TimeSpan Deadline(SwimBench bench) =>
-        bench.Core.Claims.SuspicionOf("n2")?.Deadline ?? TimeSpan.MaxValue;
+        bench.Core.Claims.FindSuspicion("n2")?.Deadline ?? TimeSpan.MaxValue;
 
     /// <summary>Bug: the log named the node that was accused, and operators look for the accuser.</summary>
     [Fact]
     public void A_refutation_names_the_accuser()
     {
         var bench = WithNodes(3);
-        bench.Hear(Suspect(1, from: 2, bench.IncarnationOf(1)));
-        bench.Hear(Dead(1, from: 3, bench.IncarnationOf(1)));
+        bench.Hear(Suspect(1, from: 2, bench.GetIncarnation(1)));
+        bench.Hear(Dead(1, from: 3, bench.GetIncarnation(1)));
         bench.Hear(Alive(1, incarnation: 9));
 
         Assert.Equal(

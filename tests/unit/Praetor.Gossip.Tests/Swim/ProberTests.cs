@@ -31,7 +31,7 @@ public sealed class ProberTests
         PingTo(bench, 2);
         bench.Stall(TimeSpan.FromSeconds(3));
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(2));
+        Assert.Equal(NodeState.Alive, bench.FindState(2));
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class ProberTests
         Assert.Equal(At(silent), Assert.Single(bench.Streams).To);
 
         bench.Pass(TimeSpan.FromMilliseconds(500));
-        Assert.Equal(NodeState.Suspect, bench.StateOf(silent));
+        Assert.Equal(NodeState.Suspect, bench.FindState(silent));
         Assert.Equal(3, bench.Core.Awareness.Score);
     }
 
@@ -80,7 +80,7 @@ public sealed class ProberTests
         bench.Hear(new SwimMessage.Nack(sequence), new SwimMessage.Nack(sequence), new SwimMessage.Nack(sequence));
         bench.Pass(TimeSpan.FromMilliseconds(400));
 
-        Assert.Equal(NodeState.Suspect, bench.StateOf(silent));
+        Assert.Equal(NodeState.Suspect, bench.FindState(silent));
         Assert.Equal(0, bench.Core.Awareness.Score);
     }
 
@@ -93,7 +93,7 @@ public sealed class ProberTests
         bench.Hear(new SwimMessage.Ack(sequence, null));
         bench.Pass(TimeSpan.FromMilliseconds(399));
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(silent));
+        Assert.Equal(NodeState.Alive, bench.FindState(silent));
         Assert.DoesNotContain(bench.Events, it => it.StartsWith("ping", StringComparison.Ordinal));
     }
 
@@ -107,7 +107,7 @@ public sealed class ProberTests
         bench.Step(new SwimInput.StreamResponseReceived(stream.Stream, new SwimMessage.Ack(sequence, null)));
         bench.Pass(TimeSpan.FromMilliseconds(400));
 
-        Assert.Equal(NodeState.Alive, bench.StateOf(silent));
+        Assert.Equal(NodeState.Alive, bench.FindState(silent));
         Assert.Equal(SwimNoticeKind.OnlyStreamsPass, Assert.Single(bench.Notices).Kind);
     }
 
@@ -129,10 +129,10 @@ public sealed class ProberTests
         bench.Core.Awareness.Apply(3);
         var (silent, _) = NextProbe(bench);
         bench.Pass(TimeSpan.FromMilliseconds(3999));
-        Assert.Equal(NodeState.Alive, bench.StateOf(silent));
+        Assert.Equal(NodeState.Alive, bench.FindState(silent));
         bench.Pass(TimeSpan.FromMilliseconds(1));
 
-        Assert.Equal(NodeState.Suspect, bench.StateOf(silent));
+        Assert.Equal(NodeState.Suspect, bench.FindState(silent));
     }
 
     [Fact]

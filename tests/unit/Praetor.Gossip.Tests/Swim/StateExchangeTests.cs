@@ -34,7 +34,7 @@ public sealed class StateExchangeTests
         var ours = Assert.IsType<SwimMessage.PushPull>(SwimMessageCodec.DecodeFromStream(response.Message));
         Assert.Equal(3, response.Ticket);
         Assert.Equal(["n1"], ours.Nodes.Select(node => node.Name));
-        Assert.Equal(NodeState.Alive, bench.StateOf(2));
+        Assert.Equal(NodeState.Alive, bench.FindState(2));
     }
 
     [Fact]
@@ -61,9 +61,9 @@ public sealed class StateExchangeTests
             )
         );
 
-        Assert.Equal(NodeState.Suspect, bench.StateOf(2));
-        Assert.Equal(NodeState.Left, bench.StateOf(3));
-        Assert.Equal(NodeState.Suspect, bench.StateOf(4));
+        Assert.Equal(NodeState.Suspect, bench.FindState(2));
+        Assert.Equal(NodeState.Left, bench.FindState(3));
+        Assert.Equal(NodeState.Suspect, bench.FindState(4));
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class StateExchangeTests
         bench.Step(new SwimInput.StreamResponseReceived(bench.Streams[0].Stream, State(Node(2))));
 
         Assert.Equal([new JoinEnd(1, "another datacenter")], bench.Joins);
-        Assert.Null(bench.StateOf(2));
+        Assert.Null(bench.FindState(2));
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class StateExchangeTests
         bench.Step(new SwimInput.StreamResponseReceived(bench.Streams[1].Stream, State(Node(2))));
 
         Assert.Equal([new JoinEnd(1, "refused"), new JoinEnd(2, "remote error: no")], bench.Joins);
-        Assert.Null(bench.StateOf(2));
+        Assert.Null(bench.FindState(2));
     }
 
     [Fact]

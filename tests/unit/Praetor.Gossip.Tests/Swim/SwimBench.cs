@@ -76,9 +76,9 @@ internal sealed class SwimBench : ISwimDelegate
         return bench;
     }
 
-    public NodeState? StateOf(int node) => Core.Table.Find("n" + node)?.State;
+    public NodeState? FindState(int node) => Core.Table.Find("n" + node)?.State;
 
-    public uint IncarnationOf(int node) => Core.Table.Find("n" + node)!.Incarnation;
+    public uint GetIncarnation(int node) => Core.Table.Find("n" + node)!.Incarnation;
 
     public void Hear(params SwimMessage[] messages) => Step(new SwimInput.PacketReceived(At(99), messages));
 

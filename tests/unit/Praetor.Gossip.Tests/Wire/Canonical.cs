@@ -7,7 +7,7 @@ namespace Praetor.Gossip.Tests.Wire;
 internal static class Canonical
 {
     /// <summary>The values in the bytes, then what follows the last of them.</summary>
-    public static string Of(ReadOnlySpan<byte> bytes, int values)
+    public static string Format(ReadOnlySpan<byte> bytes, int values)
     {
         var reader = new MsgPackReader(bytes);
         var text = new StringBuilder();

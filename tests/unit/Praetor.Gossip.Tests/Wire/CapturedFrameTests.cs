@@ -71,7 +71,7 @@ public sealed class CapturedFrameTests
     public void Encoded_packets_equal_the_captured_bytes(string pool)
     {
         var codec = new PacketCodec(Capture.Options(pool), new SeededEntropy(new Random(1)));
-        var prefix = Label.OverheadOf(Capture.Options(pool).Label);
+        var prefix = Label.ComputeOverhead(Capture.Options(pool).Label);
         foreach (var frame in Capture.Frames(pool).Where(frame => frame.Kind == FrameKind.Packet))
         {
             var hasChecksum = frame.Raw[prefix] == (byte)MessageKind.Checksum;
@@ -103,8 +103,8 @@ public sealed class CapturedFrameTests
         + (MessageKind)message[0] switch
         {
             MessageKind.User => Convert.ToHexString(message),
-            MessageKind.PushPull => Canonical.Of(message.AsSpan(1), 1 + NodesIn(message)),
-            _ => Canonical.Of(message.AsSpan(1), 1),
+            MessageKind.PushPull => Canonical.Format(message.AsSpan(1), 1 + NodesIn(message)),
+            _ => Canonical.Format(message.AsSpan(1), 1),
         };
 
     private static int NodesIn(byte[] message) =>

@@ -43,7 +43,7 @@ public sealed class GossipFuzzTests
     {
         var packets = Capture.Frames("lan-consul").Where(frame => frame.Kind == FrameKind.Packet);
         DecoderFuzz.RunStreams<IOException>(
-            [.. packets.Select(frame => PacketFrames.Of(frame.Raw))],
+            [.. packets.Select(frame => PacketFrames.Encode(frame.Raw))],
             async bytes =>
             {
                 using var tunnel = new MemoryStream(bytes);

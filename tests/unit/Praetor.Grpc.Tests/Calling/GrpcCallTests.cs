@@ -197,9 +197,9 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
 
     public ValueTask InitializeAsync()
     {
-        var queue = FairQueue.OfProcess(TimeProvider.System);
+        var queue = FairQueue.CreateForProcess(TimeProvider.System);
         _grpc = new GrpcServer(
-            ServerPortServices.Of(this, new NoDataplanes(), this),
+            ServerPortServices.Create(this, new NoDataplanes(), this),
             queue,
             TimeProvider.System,
             NullLoggerFactory.Instance,

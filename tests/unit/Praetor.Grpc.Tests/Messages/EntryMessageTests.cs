@@ -67,7 +67,7 @@ public sealed class EntryMessageTests
 
         Assert.Equal(
             "11{3{1{73} 2{1{2{72} 4{}}}}} 1=8 2{67} 3{} 4{}",
-            Describe(EntryMessage.Of(ConfigEntry.Create(bound.Kind, bound)).ToByteArray())
+            Describe(EntryMessage.GetBytes(ConfigEntry.Create(bound.Kind, bound)).ToByteArray())
         );
     }
 

@@ -37,7 +37,7 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
     {
         Queue = new FairQueue(processors: 2, new MemoryAccount(heapBytes: 1 << 30, buffersMax: 2 << 20), _clock);
         _server = new GrpcServer(
-            [this, .. ServerPortServices.Of(this, new NoDataplanes(), subscriptions)],
+            [this, .. ServerPortServices.Create(this, new NoDataplanes(), subscriptions)],
             Queue,
             _clock,
             _log,
@@ -66,7 +66,7 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
     /// <summary>Warnings and errors: the agent shows no other lines of Kestrel.</summary>
     public IEnumerable<RecordedLine> Lines => _log.Lines.Where(static line => line.Level >= LogLevel.Warning);
 
-    public static Payload PayloadOf(int length) => new() { Content = ByteString.CopyFrom(new byte[length]) };
+    public static Payload CreatePayload(int length) => new() { Content = ByteString.CopyFrom(new byte[length]) };
 
     /// <summary>The prefix of a message of this length.</summary>
     public static byte[] Prefix(int length) => [0, .. BitConverter.GetBytes(IPAddress.HostToNetworkOrder(length))];

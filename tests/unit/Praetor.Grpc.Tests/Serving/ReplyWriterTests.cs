@@ -6,7 +6,7 @@ namespace Praetor.Grpc.Tests.Serving;
 
 public sealed class ReplyWriterTests : IAsyncDisposable
 {
-    private static readonly Payload Large = EchoServer.PayloadOf(450_000);
+    private static readonly Payload Large = EchoServer.CreatePayload(450_000);
 
     private readonly EchoServer _server = new();
 
@@ -23,7 +23,7 @@ public sealed class ReplyWriterTests : IAsyncDisposable
             await Assert.ThrowsAsync<RpcException>(() => streamed.ResponseStream.MoveNext()),
             await Assert.ThrowsAsync<RpcException>(async () => await _server.Client.OnceAsync(Large)),
         };
-        var small = await _server.Client.OnceAsync(EchoServer.PayloadOf(1000));
+        var small = await _server.Client.OnceAsync(EchoServer.CreatePayload(1000));
 
         Assert.All(rejections, static it => Assert.Equal(StatusCode.ResourceExhausted, it.StatusCode));
         Assert.Equal(1000, small.Content.Length);

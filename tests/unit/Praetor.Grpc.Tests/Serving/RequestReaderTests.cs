@@ -36,7 +36,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
     [Fact]
     public async Task Total_bytes_of_a_stream_may_exceed_the_message_limit_and_the_budget()
     {
-        var message = EchoServer.PayloadOf(400_000);
+        var message = EchoServer.CreatePayload(400_000);
         using var call = _server.Client.Each(cancellationToken: _server.Limit);
         for (var sent = 0; sent < 8 << 20; sent += message.Content.Length)
         {
@@ -114,7 +114,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
         using var compressed = new MemoryStream();
         using (var gzip = new GZipStream(compressed, CompressionLevel.Fastest, leaveOpen: true))
         {
-            EchoServer.PayloadOf(1000).WriteTo(gzip);
+            EchoServer.CreatePayload(1000).WriteTo(gzip);
         }
 
         byte[] body = [1, .. EchoServer.Prefix((int)compressed.Length)[1..], .. compressed.ToArray()];
@@ -146,7 +146,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
     public async Task Stream_may_be_silent_between_its_messages_and_holds_no_budget_then()
     {
         using var call = _server.Client.Each(cancellationToken: _server.Limit);
-        await call.RequestStream.WriteAsync(EchoServer.PayloadOf(20_000), _server.Limit);
+        await call.RequestStream.WriteAsync(EchoServer.CreatePayload(20_000), _server.Limit);
         Assert.True(await call.ResponseStream.MoveNext());
         await _server.UntilAsync(() => _server.Queue.Memory.Buffers.Held == 0);
 

@@ -15,7 +15,7 @@ public sealed class ServerPortListenerTests
     [Fact]
     public async Task Connection_disposed_right_after_an_abort_still_reports_that_it_closed()
     {
-        await using var connections = new ServerPortListener(FairQueue.OfProcess(TimeProvider.System));
+        await using var connections = new ServerPortListener(FairQueue.CreateForProcess(TimeProvider.System));
         for (var i = 0; i < 200; i++)
         {
             var served = connections.ServeAsync(Stream.Null, IPAddress.Loopback, CancellationToken.None);

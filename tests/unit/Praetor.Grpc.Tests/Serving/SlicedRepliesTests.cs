@@ -19,7 +19,7 @@ public sealed class SlicedRepliesTests : IAsyncDisposable
     {
         using var other = new BudgetClaim(_server.Queue.Memory.Buffers, client: null, bytesFree: 0);
         Assert.True(other.TryResize(1 << 20));
-        using var call = _server.Client.Each(TokenHeader.Of("a"), cancellationToken: _server.Limit);
+        using var call = _server.Client.Each(TokenHeader.Build("a"), cancellationToken: _server.Limit);
 
         foreach (var length in (int[])[450_000, 0, .. Enumerable.Range(16_370, 20), .. Enumerable.Range(32_750, 20)])
         {
@@ -42,10 +42,10 @@ public sealed class SlicedRepliesTests : IAsyncDisposable
         using var cancelled = CancellationTokenSource.CreateLinkedTokenSource(_server.Limit);
         _server.Sending = isByServer ? cancelled.Token : _server.Limit;
         using var call = _server.Client.Each(
-            TokenHeader.Of("a"),
+            TokenHeader.Build("a"),
             cancellationToken: isByServer ? _server.Limit : cancelled.Token
         );
-        await call.RequestStream.WriteAsync(EchoServer.PayloadOf(450_000), _server.Limit);
+        await call.RequestStream.WriteAsync(EchoServer.CreatePayload(450_000), _server.Limit);
         await call.ResponseHeadersAsync;
 
         await cancelled.CancelAsync();

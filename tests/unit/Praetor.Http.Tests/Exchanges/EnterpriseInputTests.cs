@@ -32,13 +32,13 @@ public sealed class EnterpriseInputTests
         await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
         var table = new RouteTable(agent.Routes);
 
-        Assert.All(RoutesOf(IgnoringBoth), it => Assert.True(EnterpriseInput.IgnoresBoth(it.Method, it.Pattern)));
+        Assert.All(ListRoutes(IgnoringBoth), it => Assert.True(EnterpriseInput.IgnoresBoth(it.Method, it.Pattern)));
         Assert.All(
-            RoutesOf(IgnoringOnlyNamespace),
+            ListRoutes(IgnoringOnlyNamespace),
             it => Assert.True(EnterpriseInput.IgnoresOnlyNamespace(it.Pattern))
         );
 
-        IEnumerable<(string Method, string Pattern)> RoutesOf(string requests) =>
+        IEnumerable<(string Method, string Pattern)> ListRoutes(string requests) =>
             from request in requests.Split(',', StringSplitOptions.TrimEntries)
             let words = request.Split(' ')
             select (words[0], table.Find(Encoding.UTF8.GetBytes("/v1/" + words[1]), out _)?.Pattern ?? request);

@@ -19,7 +19,7 @@ public sealed class LocalClientTests
     [InlineData("fd00::2", "fd00::1", false)]
     public void Only_the_addresses_of_the_connection_make_a_request_local(string? client, string? agent, bool isLocal)
     {
-        var features = RequestFeatures.Of("PUT");
+        var features = RequestFeatures.Create("PUT");
         features.GetRequiredFeature<IHttpRequestFeature>().Headers["X-Forwarded-For"] = "127.0.0.1";
         var connection = features.GetRequiredFeature<IHttpConnectionFeature>();
         connection.RemoteIpAddress = client is null ? null : IPAddress.Parse(client);

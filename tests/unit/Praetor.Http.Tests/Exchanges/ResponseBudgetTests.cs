@@ -75,7 +75,7 @@ public sealed class ResponseBudgetTests
     private ApiExchange Begin(string method)
     {
         var exchange = new ApiExchange();
-        exchange.Begin(RequestFeatures.Of(method));
+        exchange.Begin(RequestFeatures.Create(method));
         Assert.True(exchange.TryLease(_queue.GetClient("", address: null), RequestKind.Read));
         return exchange;
     }

@@ -37,7 +37,7 @@ internal sealed partial record ConfigEntryPage
 
     public string Text()
     {
-        var objects = JsonObjects.UsedBy([JsonObjects.OfKind(Kind)]);
+        var objects = JsonObjects.UsedBy([JsonObjects.GetKindTypeName(Kind)]);
         return Page(
             $"# {Kind}",
             $"The `{Kind}` config entry {Purpose}",
@@ -62,7 +62,7 @@ internal sealed partial record ConfigEntryPage
     private static string Fields(string name) =>
         Table(
             ["Field", "Type", "Default", "Description"],
-            JsonObjects.FieldsOf(name).OrderBy(static it => it.Name is not ("Kind" or "Name")).Select(Row)
+            JsonObjects.ListFields(name).OrderBy(static it => it.Name is not ("Kind" or "Name")).Select(Row)
         );
 
     private static string[] Row(Field item)
@@ -72,10 +72,10 @@ internal sealed partial record ConfigEntryPage
             ? "duration"
             : item.Type.Replace("nullable ", "");
         var description = StatedDefault().Replace(item.Description, "").Replace(Required, "");
-        return [$"`{item.Name}`", Linked(type, static _ => ""), DefaultOf(item), description];
+        return [$"`{item.Name}`", Linked(type, static _ => ""), DescribeDefault(item), description];
     }
 
-    private static string DefaultOf(Field item)
+    private static string DescribeDefault(Field item)
     {
         if (item.Description.EndsWith(Required, StringComparison.Ordinal))
         {

@@ -28,12 +28,12 @@ internal static class HttpPages
         );
     }
 
-    public static string Of(Area area)
+    public static string Render(Area area)
     {
         var objects = Join(
             from name in JsonObjects.UsedBy(area.Operations.SelectMany(static it => it.Types))
             where AreaOfObject[name] == area.Name
-            select Join($"### {name} object", Fields("Field", JsonObjects.FieldsOf(name)))
+            select Join($"### {name} object", Fields("Field", JsonObjects.ListFields(name)))
         );
         return Page(
             $"# {area.Title} API",
@@ -68,7 +68,7 @@ internal static class HttpPages
             $"**ACL permission:** {operation.Permission}",
             Fields("Parameter", parameters),
             common.Length == 0 ? "" : $"**[Common parameters](../http.md#common-parameters):** {common}",
-            operation.Body is { } body ? $"**Request body:** {Linked(body, PageOf)}" : "",
+            operation.Body is { } body ? $"**Request body:** {Linked(body, GetPageName)}" : "",
             Table(["Status", "Response body", "Meaning"], Field.Parse(operation.Responses).Select(Row))
         );
     }
@@ -77,7 +77,7 @@ internal static class HttpPages
         Table([title, "Type", "Description"], fields.Select(Row));
 
     private static string[] Row(Field item) =>
-        [$"`{item.Name}`", Linked(item.Type, PageOf) + (item.IsRequired ? ", required" : ""), item.Description];
+        [$"`{item.Name}`", Linked(item.Type, GetPageName) + (item.IsRequired ? ", required" : ""), item.Description];
 
-    private static string PageOf(string name) => $"{AreaOfObject[name]}.md";
+    private static string GetPageName(string name) => $"{AreaOfObject[name]}.md";
 }

@@ -14,7 +14,7 @@ public sealed class HttpReferenceTests
         RepositoryFiles.CheckGenerated("docs/reference/http.md", HttpPages.Index());
         Assert.All(
             Area.All,
-            static area => RepositoryFiles.CheckGenerated($"docs/reference/http/{area.Name}.md", HttpPages.Of(area))
+            static area => RepositoryFiles.CheckGenerated($"docs/reference/http/{area.Name}.md", HttpPages.Render(area))
         );
         Assert.Equal(Area.All.Select(static it => it.Name), RepositoryFiles.NamesIn("docs/reference/http", "*.md"));
     }
@@ -65,7 +65,7 @@ public sealed class HttpReferenceTests
     public void Every_field_of_the_API_and_of_config_entries_has_a_description() =>
         AssertNone(
             from name in JsonObjects.All
-            from member in JsonObjects.FieldsOf(name)
+            from member in JsonObjects.ListFields(name)
             where member.Description.Length == 0
             select $"{name}.{member.Name} needs a summary, or an inheritdoc with a cref."
         );
@@ -75,7 +75,7 @@ public sealed class HttpReferenceTests
     public void Operations_name_every_permission_that_is_enforced() =>
         AssertNone(
             from line in File.ReadLines(
-                RepositoryFiles.PathOf("tests/end-to-end/Praetor.EndToEnd/Enforcement/permissions.txt")
+                RepositoryFiles.GetPath("tests/end-to-end/Praetor.EndToEnd/Enforcement/permissions.txt")
             )
             let cells = line.Split('|', StringSplitOptions.TrimEntries)
             let call = cells[0].Split(' ')

@@ -29,9 +29,9 @@ internal static partial class JsonObjects
         .ToLookup(static it => it.Attribute("name")?.Value);
 
     public static IReadOnlyList<string> All { get; } =
-        UsedBy(Operation.All.SelectMany(static it => it.Types).Concat(ConfigEntryKinds.All.Select(OfKind)));
+        UsedBy(Operation.All.SelectMany(static it => it.Types).Concat(ConfigEntryKinds.All.Select(GetKindTypeName)));
 
-    public static string OfKind(string kind) => ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0].Name;
+    public static string GetKindTypeName(string kind) => ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0].Name;
 
     public static bool IsObject(string word) => char.IsUpper(word[0]);
 
@@ -51,13 +51,13 @@ internal static partial class JsonObjects
                 if (IsObject(word) && word != AnyEntry && !found.Contains(word))
                 {
                     found.Add(word);
-                    Visit(FieldsOf(word).Select(static it => it.Type));
+                    Visit(ListFields(word).Select(static it => it.Type));
                 }
             }
         }
     }
 
-    public static IEnumerable<Field> FieldsOf(string name)
+    public static IEnumerable<Field> ListFields(string name)
     {
         if (Declared.TryGetValue(name, out var fields))
         {
@@ -67,26 +67,26 @@ internal static partial class JsonObjects
         var record =
             Records[name].SingleOrDefault()
             ?? throw new ArgumentException($"{name} is neither a record nor declared in objects.yaml.");
-        return FieldsOf(record, except: []);
+        return ListFields(record, except: []);
     }
 
     /// <summary>Follows the same rules as the generator of the JSON codecs (RecordReading.cs).</summary>
-    private static IEnumerable<Field> FieldsOf(Type record, string[] except) =>
+    private static IEnumerable<Field> ListFields(Type record, string[] except) =>
         from property in record.GetProperties(BindingFlags.Public | BindingFlags.Instance)
         let json = property.GetCustomAttribute<JsonFieldAttribute>() ?? new()
         where property.CanWrite && !json.Ignore && !except.Contains(property.Name)
         orderby property.DeclaringType != record, property.MetadataToken
-        from member in json.Inline ? FieldsOf(property.PropertyType, json.Except ?? []) : [FieldOf(property, json)]
+        from member in json.Inline ? ListFields(property.PropertyType, json.Except ?? []) : [ToField(property, json)]
         select member;
 
-    private static Field FieldOf(PropertyInfo property, JsonFieldAttribute json) =>
+    private static Field ToField(PropertyInfo property, JsonFieldAttribute json) =>
         new(
             json.Spelling ?? property.GetCustomAttribute<FieldNameAttribute>()?.Name ?? property.Name,
-            TypeOf(new NullabilityInfoContext().Create(property), json),
-            DescriptionOf($"P:{property.DeclaringType}.{property.Name}")
+            DescribeType(new NullabilityInfoContext().Create(property), json),
+            ReadDescription($"P:{property.DeclaringType}.{property.Name}")
         );
 
-    private static string TypeOf(NullabilityInfo value, JsonFieldAttribute json)
+    private static string DescribeType(NullabilityInfo value, JsonFieldAttribute json)
     {
         var type = (Nullable.GetUnderlyingType(value.Type) ?? value.Type).Name switch
         {
@@ -102,20 +102,20 @@ internal static partial class JsonObjects
             "GoDuration" when json.Duration == DurationForm.Text => "duration",
             "GoDuration" when json.Duration == DurationForm.Number => "nanoseconds",
             "GoDuration" => "duration-or-nanoseconds",
-            "IReadOnlyList`1" => $"list of {TypeOf(value.GenericTypeArguments[0], new())}",
-            "IReadOnlyDictionary`2" => $"map of {TypeOf(value.GenericTypeArguments[1], new())}",
+            "IReadOnlyList`1" => $"list of {DescribeType(value.GenericTypeArguments[0], new())}",
+            "IReadOnlyDictionary`2" => $"map of {DescribeType(value.GenericTypeArguments[1], new())}",
             var name => name,
         };
         var canBeNull = value.ReadState == NullabilityState.Nullable && !json.OmitEmpty;
         return canBeNull && type != "any" ? $"nullable {type}" : type;
     }
 
-    private static string DescriptionOf(string member)
+    private static string ReadDescription(string member)
     {
         var comment = Comments[member].SingleOrDefault();
         if (comment?.Element("inheritdoc")?.Attribute("cref") is { } other)
         {
-            return DescriptionOf(other.Value);
+            return ReadDescription(other.Value);
         }
 
         var parts = (comment?.Element("summary")?.Nodes() ?? []).Select(node =>

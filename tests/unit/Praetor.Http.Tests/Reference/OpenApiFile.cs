@@ -107,18 +107,18 @@ internal static class OpenApiFile
             from choice in type.Split(" or ")
             group choice by choice.Contains('/') ? choice : Json into media
             let choices = media.Select(Schema).ToList()
-            select (media.Key, new JsonObject { ["schema"] = choices is [var only] ? only : AnyOf(choices) })
+            select (media.Key, new JsonObject { ["schema"] = choices is [var only] ? only : BuildUnion(choices) })
         );
 
     private static JsonObject ObjectSchema(string name)
     {
         var properties = Map(
             JsonObjects
-                .FieldsOf(name)
+                .ListFields(name)
                 .Select(static it => (it.Name, With(Schema(it.Type), "description", it.Description)))
         );
         var schema = With(Typed("object"), "properties", properties);
-        if (ConfigEntryKinds.All.FirstOrDefault(it => JsonObjects.OfKind(it) == name) is { } kind)
+        if (ConfigEntryKinds.All.FirstOrDefault(it => JsonObjects.GetKindTypeName(it) == name) is { } kind)
         {
             properties["Kind"]?["const"] = kind;
             schema["required"] = new JsonArray("Kind");
@@ -130,12 +130,12 @@ internal static class OpenApiFile
     private static JsonObject EntrySchema() =>
         new()
         {
-            ["oneOf"] = List(ConfigEntryKinds.All.Select(JsonObjects.OfKind).Select(Schema)),
+            ["oneOf"] = List(ConfigEntryKinds.All.Select(JsonObjects.GetKindTypeName).Select(Schema)),
             ["discriminator"] = new JsonObject
             {
                 ["propertyName"] = "Kind",
                 ["mapping"] = Map(
-                    ConfigEntryKinds.All.Select(static kind => (kind, (JsonNode)(Schemas + JsonObjects.OfKind(kind))))
+                    ConfigEntryKinds.All.Select(static kind => (kind, (JsonNode)(Schemas + JsonObjects.GetKindTypeName(kind))))
                 ),
             },
         };
@@ -154,7 +154,7 @@ internal static class OpenApiFile
             ["timestamp"] => Typed("string", "date-time"),
             ["duration"] => Typed("string", "go-duration"),
             ["nanoseconds"] => With(Typed("integer", "int64"), "x-unit", type),
-            ["duration-or-nanoseconds"] => AnyOf([Schema("duration"), Schema("nanoseconds")]),
+            ["duration-or-nanoseconds"] => BuildUnion([Schema("duration"), Schema("nanoseconds")]),
             // The agent tests only whether a flag is present, so a client must not send false.
             ["flag"] => With(Typed("boolean"), "enum", new JsonArray(true)),
             ["text/plain"] => Typed("string"),
@@ -166,7 +166,7 @@ internal static class OpenApiFile
     private static JsonObject OrNull(JsonObject schema) =>
         schema["type"] is { } type
             ? With(schema, "type", new JsonArray(type.DeepClone(), "null"))
-            : AnyOf([schema, Typed("null")]);
+            : BuildUnion([schema, Typed("null")]);
 
     private static JsonObject With(JsonObject schema, string keyword, JsonNode value)
     {
@@ -178,7 +178,7 @@ internal static class OpenApiFile
 
     private static JsonObject Typed(string type, string format) => With(Typed(type), "format", format);
 
-    private static JsonObject AnyOf(IEnumerable<JsonObject> choices) => new() { ["anyOf"] = List(choices) };
+    private static JsonObject BuildUnion(IEnumerable<JsonObject> choices) => new() { ["anyOf"] = List(choices) };
 
     private static JsonObject Ref(string target) => new() { ["$ref"] = target };
 

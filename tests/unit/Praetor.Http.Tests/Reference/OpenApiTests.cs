@@ -28,7 +28,7 @@ public sealed class OpenApiTests
     public void Recorded_responses_match_their_schemas()
     {
         var responses = (
-            from file in Directory.GetFiles(RepositoryFiles.PathOf("tests/recordings/golden/recordings-1.16"), "*.json")
+            from file in Directory.GetFiles(RepositoryFiles.GetPath("tests/recordings/golden/recordings-1.16"), "*.json")
             from step in JsonNode.Parse(File.ReadAllText(file))?["steps"]?.AsArray() ?? []
             let method = $"{step["request"]?["method"]}"
             let target = $"{step["request"]?["target"]}"
@@ -43,13 +43,13 @@ public sealed class OpenApiTests
         ).ToList();
 
         Assert.InRange(responses.Count, 2000, int.MaxValue);
-        AssertNone(ProblemsOf(responses.DistinctBy(static it => (it.Schema, it.Body?.ToJsonString()))));
+        AssertNone(FindProblems(responses.DistinctBy(static it => (it.Schema, it.Body?.ToJsonString()))));
     }
 
     [Fact]
     public void Example_bodies_match_their_schemas() =>
         AssertNone(
-            ProblemsOf(
+            FindProblems(
                 from operation in Operation.All
                 where operation.Body?.Contains('/') == false
                 select new Sample(
@@ -69,7 +69,7 @@ public sealed class OpenApiTests
     [InlineData("getConfigEntry-200", """{"Kind": "service-splitter", "Splits": []}""", true)]
     [InlineData("getConfigEntry-200", """{"Kind": "service-router", "Splits": []}""", false)]
     public void Check_accepts_only_declared_fields_types_and_statuses(string schema, string body, bool isValid) =>
-        Assert.Equal(isValid, !ProblemsOf([new Sample("test", schema, JsonNode.Parse(body))]).Any());
+        Assert.Equal(isValid, !FindProblems([new Sample("test", schema, JsonNode.Parse(body))]).Any());
 
     private static IEnumerable<string> ProblemsOfDocument(string text)
     {
@@ -86,7 +86,7 @@ public sealed class OpenApiTests
     /// <summary>
     /// Evaluates the samples in batches, because each evaluation of the large schema has a high fixed cost.
     /// </summary>
-    private static IEnumerable<string> ProblemsOf(IEnumerable<Sample> samples) =>
+    private static IEnumerable<string> FindProblems(IEnumerable<Sample> samples) =>
         from batch in samples.Chunk(100)
         let instance = new JsonObject(
             batch.ToDictionary(
@@ -95,14 +95,14 @@ public sealed class OpenApiTests
             )
         )
         let result = Bodies.Evaluate(instance, new EvaluationOptions { OutputFormat = OutputFormat.Hierarchical })
-        from problem in ProblemsOf(result).Distinct()
+        from problem in FindProblems(result).Distinct()
         select problem;
 
-    private static IEnumerable<string> ProblemsOf(EvaluationResults result) =>
+    private static IEnumerable<string> FindProblems(EvaluationResults result) =>
         result.IsValid
             ? []
             : result
-                .Details.SelectMany(ProblemsOf)
+                .Details.SelectMany(FindProblems)
                 .DefaultIfEmpty($"{result.InstanceLocation}: {result.Errors?.Values.FirstOrDefault()}");
 
     /// <summary>

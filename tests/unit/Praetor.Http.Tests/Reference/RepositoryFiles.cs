@@ -10,9 +10,9 @@ internal static class RepositoryFiles
 {
     public const string Sources = "tests/unit/Praetor.Http.Tests/Reference";
 
-    public static string PathOf(string path) => Path.GetFullPath(Path.Combine(OwnDirectory(), "../../../..", path));
+    public static string GetPath(string path) => Path.GetFullPath(Path.Combine(OwnDirectory(), "../../../..", path));
 
-    public static string ReadSource(string name) => File.ReadAllText(PathOf($"{Sources}/{name}"));
+    public static string ReadSource(string name) => File.ReadAllText(GetPath($"{Sources}/{name}"));
 
     public static T ReadYaml<T>(string name) =>
         new DeserializerBuilder()
@@ -23,13 +23,13 @@ internal static class RepositoryFiles
 
     public static IEnumerable<string> NamesIn(string directory, string pattern) =>
         Directory
-            .GetFiles(PathOf(directory), pattern)
+            .GetFiles(GetPath(directory), pattern)
             .Select(static file => Path.GetFileNameWithoutExtension(file))
             .Order(StringComparer.Ordinal);
 
     public static void CheckGenerated(string path, string text)
     {
-        var file = PathOf(path);
+        var file = GetPath(path);
         if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_DOCS") == "1")
         {
             File.WriteAllText(file, text);

@@ -27,7 +27,7 @@ public sealed class ErrorCodeTests
     public void Reference_lists_every_code_and_whether_the_write_may_have_been_applied()
     {
         var documented =
-            from line in File.ReadLines(RepositoryFiles.PathOf("docs/reference/errors.md"))
+            from line in File.ReadLines(RepositoryFiles.GetPath("docs/reference/errors.md"))
             where line.StartsWith("| `", StringComparison.Ordinal)
             let cells = line.Split('|', StringSplitOptions.TrimEntries)
             select (cells[1], cells[4]);

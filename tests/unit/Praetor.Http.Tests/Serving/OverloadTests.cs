@@ -101,10 +101,10 @@ public sealed class OverloadTests : IAsyncLifetime
     )
     {
         using var exchange = new ApiExchange();
-        exchange.Begin(RequestFeatures.Of(method));
+        exchange.Begin(RequestFeatures.Create(method));
         exchange.RequestHeaders.ContentLength = 0;
         Assert.True(exchange.Query.TryParse(query));
-        var client = _queue.GetClient(ClientId.OfAddress(null, level));
+        var client = _queue.GetClient(ClientId.FromAddress(null, level));
 
         Assert.Equal(kind, FindRoute(pattern).Classify(exchange, client));
     }
@@ -177,9 +177,9 @@ public sealed class OverloadTests : IAsyncLifetime
     public async Task Token_of_a_successful_session_call_is_resolved_for_the_fair_queue()
     {
         var recognized = new TaskCompletionSource<string>();
-        var queue = FairQueue.OfProcess(
+        var queue = FairQueue.CreateForProcess(
             TimeProvider.System,
-            static (_, address) => ClientId.OfAddress(address),
+            static (_, address) => ClientId.FromAddress(address),
             recognized.SetResult
         );
         var route = FindRoute("/v1/session/renew/") with

@@ -31,7 +31,7 @@ public sealed class SessionEndpointsTests
     [InlineData("""{"ServiceChecks": null}""")]
     public async Task Body_without_settings_gives_the_default_session(string body)
     {
-        var session = await SessionOf(body);
+        var session = await SubmitSessionAsync(body);
 
         Assert.Equal(("alpha", "", "release", ""), (session.Node, session.Name, session.Behavior, session.Ttl));
         Assert.Equal(GoDuration.FromSeconds(15), session.LockDelay);
@@ -58,7 +58,7 @@ public sealed class SessionEndpointsTests
     [InlineData("\"500ns\"", 500_000_000_000)]
     [InlineData("\"-1s\"", -1_000_000_000_000_000_000)]
     public async Task Lock_delay_below_1000_counts_as_seconds(string delay, long nanoseconds) =>
-        Assert.Equal(new GoDuration(nanoseconds), (await SessionOf($"{{\"LockDelay\": {delay}}}")).LockDelay);
+        Assert.Equal(new GoDuration(nanoseconds), (await SubmitSessionAsync($"{{\"LockDelay\": {delay}}}")).LockDelay);
 
     [Theory]
     [InlineData("""{"Checks": []}""", "", null)]
@@ -72,7 +72,7 @@ public sealed class SessionEndpointsTests
     [InlineData("""{"NodeChecks": ["a"], "Checks": null}""", "", null)]
     public async Task Session_accepts_NodeChecks_and_legacy_Checks(string body, string? nodeChecks, string? checks)
     {
-        var session = await SessionOf(body);
+        var session = await SubmitSessionAsync(body);
 
         Assert.Equal((nodeChecks, checks), (Joined(session.NodeChecks), Joined(session.Checks)));
     }
@@ -81,7 +81,7 @@ public sealed class SessionEndpointsTests
     [InlineData("""{"Node": ""}""")]
     [InlineData("""{"node": "x", "NODE": ""}""")]
     public async Task Empty_node_name_is_passed_to_the_server_for_validation(string body) =>
-        Assert.Equal("", (await SessionOf(body)).Node);
+        Assert.Equal("", (await SubmitSessionAsync(body)).Node);
 
     [Theory]
     [InlineData("""{"LockDelay": ""}""", "time: invalid duration \"\"")]
@@ -119,7 +119,7 @@ public sealed class SessionEndpointsTests
     private static string? Joined(IReadOnlyList<string>? list) => list is null ? null : string.Join(",", list);
 
     /// <summary>The session that a body asks the server for.</summary>
-    private static async Task<Session> SessionOf(string body)
+    private static async Task<Session> SubmitSessionAsync(string body)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "id");
         using var response = await agent.Client.PutAsync("/v1/session/create", new StringContent(body, Encoding.UTF8));

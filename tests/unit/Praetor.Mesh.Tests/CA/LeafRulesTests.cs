@@ -73,8 +73,8 @@ public sealed class LeafRulesTests
 
     private static RpcResult<SubjectNames> Check(SubjectNames names, int rsaBits = 2048) =>
         LeafRules
-            .IdentityOf(new SigningRequest(new SubjectKey("", "rsa", rsaBits), names))
+            .ReadIdentity(new SigningRequest(new SubjectKey("", "rsa", rsaBits), names))
             .TryGet(out var id, out var error)
-            ? new LeafRules("a.consul", "dc1", "consul.").NamesOf(id, names)
+            ? new LeafRules("a.consul", "dc1", "consul.").ValidateNames(id, names)
             : error;
 }

@@ -17,21 +17,21 @@ public sealed class ProviderSettingsTests
     [InlineData("PrivateKeyBits", "100", "EC key length must be one of (224, 256, 384, 521) bits")]
     [InlineData("PrivateKeyType", "rsa", "RSA key length must be 2048 or 4096 bits")]
     public void Setting_out_of_bounds_is_rejected(string key, string value, string fault) =>
-        Assert.EndsWith(fault, Of(key, value).Error?.Text, StringComparison.Ordinal);
+        Assert.EndsWith(fault, ParseSetting(key, value).Error?.Text, StringComparison.Ordinal);
 
     [Fact]
     public void Key_in_snake_case_is_unknown() =>
-        Assert.Equal("72h0m0s", Of("leaf_cert_ttl", "1m").Value.LeafCertTTL.ToString());
+        Assert.Equal("72h0m0s", ParseSetting("leaf_cert_ttl", "1m").Value.LeafCertTTL.ToString());
 
     [Fact]
     public void Error_does_not_quote_a_key_of_the_wrong_type() =>
         Assert.DoesNotContain(
             "secret",
-            Of("PrivateKey", new List<object?> { "secret", "secret" }).Error!.Text,
+            ParseSetting("PrivateKey", new List<object?> { "secret", "secret" }).Error!.Text,
             StringComparison.Ordinal
         );
 
-    private static RpcResult<CAProviderConfig> Of(string key, object value) =>
+    private static RpcResult<CAProviderConfig> ParseSetting(string key, object value) =>
         ProviderSettings.Parse(
             new CAConfiguration
             {

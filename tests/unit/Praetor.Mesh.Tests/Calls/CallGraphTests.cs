@@ -12,7 +12,7 @@ public sealed class CallGraphTests
     {
         var gateway = new NodeService { Service = "mesh", Kind = ServiceKinds.MeshGateway };
 
-        var topology = new CallGraph([], allowsByDefault: false, static _ => true).Of(
+        var topology = new CallGraph([], allowsByDefault: false, static _ => true).Build(
             new ServiceDump { Nodes = [new() { Service = gateway }] },
             "dc1",
             [new() { Source = "mesh", Destination = "api" }, new() { Source = "web", Destination = "api" }]
@@ -44,7 +44,7 @@ public sealed class CallGraphTests
             ],
         };
 
-        var services = new CallGraph([], allowsByDefault: true, static _ => true).Of(proxies, "dc1", []).Services ?? [];
+        var services = new CallGraph([], allowsByDefault: true, static _ => true).Build(proxies, "dc1", []).Services ?? [];
 
         Assert.Equal(
             [("db", "", 0), ("edge", ServiceKinds.ApiGateway, 1), ("egress", ServiceKinds.TerminatingGateway, 0)],
@@ -72,7 +72,7 @@ public sealed class CallGraphTests
             },
         };
 
-        var topology = new CallGraph([], allowsByDefault: true, static _ => true).Of(
+        var topology = new CallGraph([], allowsByDefault: true, static _ => true).Build(
             new() { Nodes = [new() { Service = sidecar }] },
             "dc1",
             [new() { Source = "billing", Destination = "pay" }]

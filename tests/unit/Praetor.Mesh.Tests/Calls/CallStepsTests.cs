@@ -18,7 +18,7 @@ public sealed class CallStepsTests
             Checks = [new() { Name = "disk", Status = "warning" }, new() { Name = "port", Status = "critical" }],
         };
 
-        Assert.Contains("port", CallSteps.OfInstances(new(), [instance]).Detail, StringComparison.Ordinal);
+        Assert.Contains("port", CallSteps.CheckInstances(new(), [instance]).Detail, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -26,7 +26,7 @@ public sealed class CallStepsTests
     [InlineData("", "db", "source-undeclared")]
     [InlineData("transparent", "db", "source-declared")]
     public void Only_a_transparent_proxy_needs_no_upstream(string mode, string destination, string kind) =>
-        Assert.Equal(kind, CallSteps.OfCallers("web", [Sidecar(mode)], destination).Kind);
+        Assert.Equal(kind, CallSteps.CheckCallers("web", [Sidecar(mode)], destination).Kind);
 
     [Theory]
     [InlineData("warning", false, "instances-healthy")]
@@ -38,7 +38,7 @@ public sealed class CallStepsTests
 
         Assert.Equal(
             kind,
-            CallSteps.OfInstances(target, [Sidecar() with { Checks = [new() { Status = status }] }]).Kind
+            CallSteps.CheckInstances(target, [Sidecar() with { Checks = [new() { Status = status }] }]).Kind
         );
     }
 
@@ -60,7 +60,7 @@ public sealed class CallStepsTests
 
         Assert.Equal(
             kinds,
-            string.Join(' ', CallSteps.OfProxies("web", [Sidecar()], [status], now).Select(it => it.Kind))
+            string.Join(' ', CallSteps.CheckProxies("web", [Sidecar()], [status], now).Select(it => it.Kind))
         );
     }
 
@@ -88,7 +88,7 @@ public sealed class CallStepsTests
             },
         ];
 
-        var topology = new CallGraph(intentions, allowsByDefault: true, _ => isReadable).Of(
+        var topology = new CallGraph(intentions, allowsByDefault: true, _ => isReadable).Build(
             new() { Nodes = [Sidecar()] },
             "dc1",
             [new() { Source = "cart", Destination = "api" }]

@@ -168,11 +168,11 @@ public sealed class ChainCompilerTests
             );
 
     private static string? Validate(IEnumerable<ConfigEntry> entries) =>
-        ChainCompiler.TryCompile(SetOf(entries.Append(AllHttp)), Request, "td", out _, out var fault) ? null : fault;
+        ChainCompiler.TryCompile(BuildSet(entries.Append(AllHttp)), Request, "td", out _, out var fault) ? null : fault;
 
     private static DiscoveryChain Compile(DiscoveryChainRequest request, params ConfigEntry[] entries)
     {
-        Assert.True(ChainCompiler.TryCompile(SetOf(entries), request, "td", out var chain, out var fault), fault);
+        Assert.True(ChainCompiler.TryCompile(BuildSet(entries), request, "td", out var chain, out var fault), fault);
         return chain;
     }
 }

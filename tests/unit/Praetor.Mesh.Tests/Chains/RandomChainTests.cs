@@ -70,8 +70,8 @@ public sealed class RandomChainTests
                     new ServiceSplitter { Name = name, Splits = splits }
                 )
         ),
-        Gen.Select(Service, Target.List[0, 3], RouterOf),
-        Gen.Select(Service, Subset, Target.List[0, 3], Gen.Bool, ResolverOf),
+        Gen.Select(Service, Target.List[0, 3], BuildRouter),
+        Gen.Select(Service, Subset, Target.List[0, 3], Gen.Bool, BuildResolver),
         Gen.Select(
             Service,
             Gen.OneOf("'Protocol':''", "'Protocol':'http'", "'Protocol':'http','ExternalSNI':'x'"),
@@ -88,7 +88,7 @@ public sealed class RandomChainTests
             .Sample(
                 (stored, protocol) =>
                 {
-                    var entries = SetOf([.. stored, AllHttp, exported]);
+                    var entries = BuildSet([.. stored, AllHttp, exported]);
                     EntryChecks.ValidateWrite(entries, stored[^1]);
                     EntryChecks.ValidateDeletion(entries, stored[0]);
                     var request = new DiscoveryChainRequest
@@ -130,7 +130,7 @@ public sealed class RandomChainTests
         Assert.NotEmpty(GoJson.Encode(chain, GoJson.Compact).ToArray());
     }
 
-    private static ConfigEntry RouterOf(string name, List<FailoverTarget> targets) =>
+    private static ConfigEntry BuildRouter(string name, List<FailoverTarget> targets) =>
         ConfigEntry.Create(
             ConfigEntryKinds.ServiceRouter,
             new ServiceRouter
@@ -151,7 +151,7 @@ public sealed class RandomChainTests
             }
         );
 
-    private static ConfigEntry ResolverOf(
+    private static ConfigEntry BuildResolver(
         string name,
         string defaultSubset,
         List<FailoverTarget> targets,

@@ -18,7 +18,7 @@ public sealed class ChainLimitsTests
     [Fact]
     public void Validation_with_limits_matches_a_proposed_config_entry_regardless_of_case()
     {
-        var stored = SetOf(
+        var stored = BuildSet(
             AllHttp,
             Entry("service-defaults", "db", "'Protocol':'tcp'"),
             Entry("service-router", "Web")
@@ -47,7 +47,7 @@ public sealed class ChainLimitsTests
 
         Assert.Contains(
             "is larger than",
-            ChainLimits.ValidateSize(SetOf(AllHttp, inner), outer, isDeleted: false),
+            ChainLimits.ValidateSize(BuildSet(AllHttp, inner), outer, isDeleted: false),
             StringComparison.Ordinal
         );
     }
@@ -61,12 +61,12 @@ public sealed class ChainLimitsTests
             $"'Routes':[{string.Join(',', Enumerable.Range(0, 4000).Select(static n => $"{{'Destination':{{'Service':'s{n}'}}}}"))}]"
         );
         var intention = Entry("service-intentions", "web", "'Sources':[{'Name':'a','Action':'allow'}]");
-        var stored = SetOf(AllHttp, router, intention);
+        var stored = BuildSet(AllHttp, router, intention);
 
-        Assert.Null(EntryChecks.ValidateWrite(SetOf(AllHttp), router));
+        Assert.Null(EntryChecks.ValidateWrite(BuildSet(AllHttp), router));
         Assert.EndsWith(
             "needs mesh:write",
-            EntryChecks.ValidateWrite(SetOf(AllHttp), router, Bounded),
+            EntryChecks.ValidateWrite(BuildSet(AllHttp), router, Bounded),
             StringComparison.Ordinal
         );
         Assert.EndsWith(
@@ -90,7 +90,7 @@ public sealed class ChainLimitsTests
     public void Deleting_a_splitter_needs_mesh_write_if_it_activates_an_oversized_failover()
     {
         var splitter = Entry("service-splitter", "a", "'Splits':[{'Weight':100,'Service':'b'}]");
-        var stored = SetOf(
+        var stored = BuildSet(
             AllHttp,
             splitter,
             Entry("service-resolver", "a", $"'Redirect':{{'Service':'b','Datacenter':'{new string('d', 1000)}'}}"),
@@ -110,7 +110,7 @@ public sealed class ChainLimitsTests
     {
         string[] spellings = ["abc", "abC", "aBc", "aBC", "Abc", "AbC"];
         var routes = string.Join(',', spellings.Select(static name => $"{{'Destination':{{'Service':'{name}'}}}}"));
-        var stored = SetOf(
+        var stored = BuildSet(
             AllHttp,
             Large,
             Entry("service-splitter", "abc", "'Splits':[{'Weight':100,'Service':'large'}]")
@@ -130,7 +130,7 @@ public sealed class ChainLimitsTests
     public void Large_chains_are_limited_in_total_and_leave_room_for_small_ones()
     {
         List<ConfigEntry> redirects = [.. Enumerable.Range(0, 100).Select(static n => Redirect($"r{n}", to: "large"))];
-        var stored = SetOf([Large, .. redirects]);
+        var stored = BuildSet([Large, .. redirects]);
 
         Assert.Contains(
             "in sum",
@@ -145,7 +145,7 @@ public sealed class ChainLimitsTests
     public void Config_entries_that_many_exported_services_share_are_traversed_once()
     {
         var exports = Entry("exported-services", "default", "'Services':[{'Name':'*','Consumers':[{'Peer':'p'}]}]");
-        var stored = SetOf(
+        var stored = BuildSet(
             Enumerable
                 .Range(0, 200)
                 .Select(static n => Entry("service-resolver", $"s{n}", $"'Failover':{{'*':{{'Service':'s{n + 1}'}}}}"))
@@ -157,7 +157,7 @@ public sealed class ChainLimitsTests
                 lookups++;
                 return stored.Find(kind, name);
             },
-            stored.OfKind
+            stored.ListKind
         );
 
         Assert.Null(EntryChecks.ValidateWrite(counting, exports));
@@ -178,11 +178,11 @@ public sealed class ChainLimitsTests
         var other = Entry("service-defaults", "db");
 
         Assert.Null(
-            EntryChecks.ValidateWrite(SetOf([Entry("service-resolver", "b", "'Subsets':{'v':{}}"), .. entries]), other)
+            EntryChecks.ValidateWrite(BuildSet([Entry("service-resolver", "b", "'Subsets':{'v':{}}"), .. entries]), other)
         );
         Assert.Contains(
             "does not have a subset",
-            EntryChecks.ValidateWrite(SetOf(entries), other),
+            EntryChecks.ValidateWrite(BuildSet(entries), other),
             StringComparison.Ordinal
         );
     }
@@ -197,13 +197,13 @@ public sealed class ChainLimitsTests
             "'Splits':[{'Weight':100,'Service':'b','RequestHeaders':{'Remove':['x']}}]"
         );
 
-        Assert.Null(EntryChecks.ValidateWrite(SetOf(AllHttp, inner), outer, Bounded));
+        Assert.Null(EntryChecks.ValidateWrite(BuildSet(AllHttp, inner), outer, Bounded));
         Assert.Contains(
             "would crash the Consul servers",
-            EntryChecks.ValidateWrite(SetOf(AllHttp, inner), outer, new(BoundsCost: false, HasConsulServers: true)),
+            EntryChecks.ValidateWrite(BuildSet(AllHttp, inner), outer, new(BoundsCost: false, HasConsulServers: true)),
             StringComparison.Ordinal
         );
-        Assert.Equal(["a"], EntryChecks.ChainsThatStopConsul(SetOf(AllHttp, inner, outer)));
+        Assert.Equal(["a"], EntryChecks.ChainsThatStopConsul(BuildSet(AllHttp, inner, outer)));
     }
 
     [Fact]
@@ -215,10 +215,10 @@ public sealed class ChainLimitsTests
                 Entry("service-splitter", $"s{n}", $"'Splits':[{Times(2, $"{{'Weight':50,'Service':'s{n + 1}'}}")}]")
             )
             .ToDictionary(static it => it.Name);
-        var others = SetOf(AllHttp);
+        var others = BuildSet(AllHttp);
         var stored = new EntrySet(
             (kind, name) => kind == "service-splitter" ? splitters.GetValueOrDefault(name) : others.Find(kind, name),
-            others.OfKind
+            others.ListKind
         );
 
         Assert.Null(EntryChecks.ValidateWrite(stored, splitters["s0"]));

@@ -19,16 +19,16 @@ public sealed class CheckedChainTests
         GC.Collect();
 
         Assert.False(defaults.IsAlive);
-        Assert.Equal("tcp", CheckedChain.Create(SetOf(_resolver), "web", changed: null)?.Protocol);
+        Assert.Equal("tcp", CheckedChain.Create(BuildSet(_resolver), "web", changed: null)?.Protocol);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private WeakReference CheckWithDefaults()
     {
         var defaults = Entry("service-defaults", "web", "'Protocol':'http'");
-        var chain = CheckedChain.Create(SetOf(_resolver, defaults), "web", changed: null);
+        var chain = CheckedChain.Create(BuildSet(_resolver, defaults), "web", changed: null);
         Assert.Equal("http", chain?.Protocol);
-        Assert.Same(chain, CheckedChain.Create(SetOf(_resolver, defaults), "web", changed: null));
+        Assert.Same(chain, CheckedChain.Create(BuildSet(_resolver, defaults), "web", changed: null));
         return new WeakReference(defaults);
     }
 }

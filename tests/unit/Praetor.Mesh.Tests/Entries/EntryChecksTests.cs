@@ -17,7 +17,7 @@ public sealed class EntryChecksTests
     {
         var router = Entry("service-router", "front", "'Routes':[{'Destination':{'Service':'mid'}}]");
         var splitter = Entry("service-splitter", "mid", "'Splits':[{'Weight':100,'Service':'back'}]");
-        var entries = SetOf(AllHttp, router, splitter);
+        var entries = BuildSet(AllHttp, router, splitter);
 
         // The chain of mid agrees with itself. That of front does not, and is not compiled.
         Assert.Null(EntryChecks.ValidateWrite(entries, Entry("service-defaults", "back", "'Protocol':'grpc'")));
@@ -39,10 +39,10 @@ public sealed class EntryChecksTests
             "'Splits':[{'Weight':50,'Service':'Web'},{'Weight':50,'Service':'web'}]"
         );
 
-        Assert.Null(EntryChecks.ValidateWrite(SetOf(AllHttp, intentions), splitter));
+        Assert.Null(EntryChecks.ValidateWrite(BuildSet(AllHttp, intentions), splitter));
         Assert.Null(
             EntryChecks.ValidateWrite(
-                SetOf(AllHttp, intentions, splitter),
+                BuildSet(AllHttp, intentions, splitter),
                 Entry("service-defaults", "other", "'Meta':{}")
             )
         );
@@ -54,18 +54,18 @@ public sealed class EntryChecksTests
         var broken = new ConfigEntry("service-router", EncodedRecord.Empty.With("Name"u8, "a").With("Routes"u8, 7));
         Assert.StartsWith(
             "failed to decode",
-            EntryChecks.ValidateWrite(SetOf(broken), AllHttp),
+            EntryChecks.ValidateWrite(BuildSet(broken), AllHttp),
             StringComparison.Ordinal
         );
-        Assert.Null(EntryChecks.ValidateDeletion(SetOf(broken), broken));
+        Assert.Null(EntryChecks.ValidateDeletion(BuildSet(broken), broken));
     }
 
     [Fact]
     public void Permissive_entry_may_stay_permissive_without_the_mesh_entry()
     {
         var permissive = Entry("service-defaults", "old", "'MutualTLSMode':'permissive'");
-        Assert.NotNull(EntryChecks.ValidateWrite(SetOf(), permissive));
-        Assert.Null(EntryChecks.ValidateWrite(SetOf(permissive), permissive));
+        Assert.NotNull(EntryChecks.ValidateWrite(BuildSet(), permissive));
+        Assert.Null(EntryChecks.ValidateWrite(BuildSet(permissive), permissive));
     }
 
     [Fact]
@@ -82,9 +82,9 @@ public sealed class EntryChecksTests
         const string Mismatch =
             "service \"web\" has protocol \"http\", which does not match defined listener protocol \"tcp\"";
 
-        Assert.Null(EntryChecks.ValidateWrite(SetOf(gateway), AllHttp));
-        Assert.Equal(Mismatch, EntryChecks.ValidateWrite(SetOf(gateway, AllHttp), Entry("service-router", "web")));
-        Assert.Equal(Mismatch, EntryChecks.ValidateWrite(SetOf(AllHttp), gateway));
+        Assert.Null(EntryChecks.ValidateWrite(BuildSet(gateway), AllHttp));
+        Assert.Equal(Mismatch, EntryChecks.ValidateWrite(BuildSet(gateway, AllHttp), Entry("service-router", "web")));
+        Assert.Equal(Mismatch, EntryChecks.ValidateWrite(BuildSet(AllHttp), gateway));
     }
 
     [Theory]
@@ -104,7 +104,7 @@ public sealed class EntryChecksTests
                 Assert.Equal(
                     fault is null ? null : $"peer exported service \"db\" {fault}",
                     EntryChecks.ValidateWrite(
-                        SetOf(
+                        BuildSet(
                             Entry(
                                 "exported-services",
                                 "default",

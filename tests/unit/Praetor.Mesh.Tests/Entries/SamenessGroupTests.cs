@@ -25,7 +25,7 @@ public sealed class SamenessGroupTests
     [InlineData(LocalEastWest, null, "db@")]
     public void Chain_tries_the_members_in_their_order(string group, string? resolver, string expected)
     {
-        var entries = SetOf([
+        var entries = BuildSet([
             Group("g", group),
             .. resolver is null ? [] : new[] { Entry("service-resolver", "db", resolver) },
         ]);
@@ -73,7 +73,7 @@ public sealed class SamenessGroupTests
         Assert.Equal(
             fault,
             EntryChecks.ValidateWrite(
-                SetOf(Group("g", LocalEastWest + ",'DefaultForFailover':true")),
+                BuildSet(Group("g", LocalEastWest + ",'DefaultForFailover':true")),
                 Group(name, fields)
             )
         );
@@ -101,13 +101,13 @@ public sealed class SamenessGroupTests
     {
         var (group, entry) = (Group("g", LocalEastWest), Entry(kind, name, fields));
 
-        Assert.Equal(fault, EntryChecks.ValidateWrite(SetOf(), entry));
-        Assert.Null(EntryChecks.ValidateWrite(SetOf(group), entry));
+        Assert.Equal(fault, EntryChecks.ValidateWrite(BuildSet(), entry));
+        Assert.Null(EntryChecks.ValidateWrite(BuildSet(group), entry));
         Assert.Equal(
             $"cannot delete sameness group \"g\": {kind} \"{name}\" refers to it",
-            EntryChecks.ValidateDeletion(SetOf(group, entry), group)
+            EntryChecks.ValidateDeletion(BuildSet(group, entry), group)
         );
-        Assert.Null(EntryChecks.ValidateDeletion(SetOf(group), group));
+        Assert.Null(EntryChecks.ValidateDeletion(BuildSet(group), group));
         Assert.Equal("SamenessGroup", FeatureSearch.In(entry)?.MissingIn(ClusterVersions.Consul));
         Assert.Equal("the kind sameness-group", FeatureSearch.In(group)?.MissingIn(ClusterVersions.Consul));
     }
@@ -121,7 +121,7 @@ public sealed class SamenessGroupTests
             "'Services':[{'Name':'db','Consumers':[{'Peer':'west'},{'SamenessGroup':'g'}]}]"
         );
 
-        var consumers = SetOf(Group("g", EastLocalWest), exports).Exports.Services![0].Consumers!;
+        var consumers = BuildSet(Group("g", EastLocalWest), exports).Exports.Services![0].Consumers!;
 
         Assert.Equal(["west", "east"], consumers.Select(static it => it.Peer));
     }
@@ -129,7 +129,7 @@ public sealed class SamenessGroupTests
     [Fact]
     public void Intention_for_a_member_wins_over_its_group_and_a_denying_group_wins_over_an_allowing_group()
     {
-        var groups = SetOf(Group("g", LocalEastWest), Group("h", "'IncludeLocal':true,'Members':[{'Peer':'north'}]"));
+        var groups = BuildSet(Group("g", LocalEastWest), Group("h", "'IncludeLocal':true,'Members':[{'Peer':'north'}]"));
         var entry = Entry(
                 "service-intentions",
                 "db",
@@ -138,8 +138,8 @@ public sealed class SamenessGroupTests
             .As<ServiceIntentions>();
 
         var deciding = IntentionSet.ForMembers(
-            IntentionSet.Ordered(entry.Sources!.Select(it => IntentionSet.Of(entry, it))),
-            groups.GroupOf
+            IntentionSet.Ordered(entry.Sources!.Select(it => IntentionSet.ToIntention(entry, it))),
+            groups.FindGroup
         );
 
         Assert.Equal(

@@ -32,7 +32,7 @@ internal static class TestEntries
     }
 
     /// <summary>Of entries with the same kind and name, the first is found.</summary>
-    public static EntrySet SetOf(params IEnumerable<ConfigEntry> entries)
+    public static EntrySet BuildSet(params IEnumerable<ConfigEntry> entries)
     {
         var found = entries.ToLookup(static it => (it.Kind, NameCase.Lower(it.Name)));
         return new(

@@ -30,7 +30,7 @@ public sealed class FindingsTests
         string found
     )
     {
-        var findings = FindingKinds.Ranked(CatalogFindings.Of(CatalogWith(failing), _ => isStarting));
+        var findings = FindingKinds.Ranked(CatalogFindings.Examine(CatalogWith(failing), _ => isStarting));
 
         Assert.Equal(found, string.Join(", ", findings.Select(static it => $"{it.Severity} {it.Kind} {it.Service}")));
     }
@@ -69,7 +69,7 @@ public sealed class FindingsTests
 
         Assert.Equal(
             found,
-            string.Concat(MeshFindings.OfCalls([edge]).Select(static it => $"{it.Severity} {it.Kind}"))
+            string.Concat(MeshFindings.CheckCalls([edge]).Select(static it => $"{it.Severity} {it.Kind}"))
         );
     }
 
@@ -77,14 +77,14 @@ public sealed class FindingsTests
     [InlineData(0, "unknown")]
     [InlineData(1, "passing")]
     public void Calls_pass_only_if_some_were_observed(double rate, string status) =>
-        Assert.Equal(status, Assert.Single(CallSteps.OfTraffic("api", [new() { Rate = rate }])).Status);
+        Assert.Equal(status, Assert.Single(CallSteps.CheckTraffic("api", [new() { Rate = rate }])).Status);
 
     [Theory]
     [InlineData(0, true)]
     [InlineData(5, false)]
     public void Verdict_for_tcp_says_that_only_the_connection_was_verified(double milliseconds, bool isLimited)
     {
-        var step = Assert.Single(CallSteps.OfTraffic("db", [new() { Rate = 1, MeanMilliseconds = milliseconds }]));
+        var step = Assert.Single(CallSteps.CheckTraffic("db", [new() { Rate = 1, MeanMilliseconds = milliseconds }]));
 
         Assert.Equal(isLimited, step.Detail.Contains("accepts connections", StringComparison.Ordinal));
     }
@@ -94,8 +94,8 @@ public sealed class FindingsTests
     {
         var edge = new EdgeTraffic { Rate = 1, IsUnconfirmed = true };
 
-        Assert.Equal("unknown", Assert.Single(CallSteps.OfTraffic("db", [edge])).Status);
-        Assert.Empty(MeshFindings.OfCalls([edge]));
+        Assert.Equal("unknown", Assert.Single(CallSteps.CheckTraffic("db", [edge])).Status);
+        Assert.Empty(MeshFindings.CheckCalls([edge]));
     }
 
     [Theory]
@@ -118,7 +118,7 @@ public sealed class FindingsTests
             FailedRate = 100,
         };
 
-        var findings = MeshFindings.FindMissingRoutes([routed, unrouted], now).Concat(MeshFindings.OfCalls([unrouted]));
+        var findings = MeshFindings.FindMissingRoutes([routed, unrouted], now).Concat(MeshFindings.CheckCalls([unrouted]));
 
         Assert.Equal(found, string.Concat(findings.Select(static it => $"{it.Severity} {it.Kind} {it.Service}")));
     }
@@ -134,7 +134,7 @@ public sealed class FindingsTests
 
         Assert.Equal(
             severity,
-            MeshFindings.OfIdleMesh([new() { State = state }], [edge], now).SingleOrDefault()?.Severity
+            MeshFindings.CheckIdleMesh([new() { State = state }], [edge], now).SingleOrDefault()?.Severity
         );
     }
 
@@ -158,7 +158,7 @@ public sealed class FindingsTests
 
         Assert.EndsWith(
             $"call {expected}",
-            Assert.Single(MeshFindings.OfCalls([edge])).Remedy,
+            Assert.Single(MeshFindings.CheckCalls([edge])).Remedy,
             StringComparison.Ordinal
         );
     }
@@ -168,7 +168,7 @@ public sealed class FindingsTests
     public void Name_in_a_suggested_command_is_not_read_as_a_flag() =>
         Assert.EndsWith(
             "praetor health -- '-http-addr=evil:80'",
-            Assert.Single(CatalogFindings.Of(CatalogWith("api1", "-http-addr=evil:80"), static _ => false)).Remedy,
+            Assert.Single(CatalogFindings.Examine(CatalogWith("api1", "-http-addr=evil:80"), static _ => false)).Remedy,
             StringComparison.Ordinal
         );
 
@@ -186,7 +186,7 @@ public sealed class FindingsTests
             DisconnectedAt = seconds is { } age ? GoTime.From(now.AddSeconds(-age)) : GoTime.Zero,
         };
 
-        Assert.Equal(isReported, MeshFindings.OfProxies([proxy], now).Any());
+        Assert.Equal(isReported, MeshFindings.CheckProxies([proxy], now).Any());
     }
 
     /// <summary>Bug: a leader whose clock was four days ahead reported valid certificates as expired.</summary>
@@ -203,7 +203,7 @@ public sealed class FindingsTests
             ReportedAt = GoTime.From(issued.AddDays(agentDay)),
         };
 
-        Assert.Equal(isReported, MeshFindings.OfProxies([proxy], issued.AddDays(4)).Any());
+        Assert.Equal(isReported, MeshFindings.CheckProxies([proxy], issued.AddDays(4)).Any());
     }
 
     [Theory]
@@ -223,7 +223,7 @@ public sealed class FindingsTests
         var failure = new AgentProblem { Reason = "sealed", Expires = In(failedHours) };
 
         var found = Assert.Single(
-            SigningFindings.Of("vault", [failure], [new() { ValidBefore = In(otherHours) }], now)
+            SigningFindings.Examine("vault", [failure], [new() { ValidBefore = In(otherHours) }], now)
         );
 
         Assert.Matches($"^{severity} .*vault.*{outlook} .*sealed$", $"{found.Severity} {found.Problem} {found.Detail}");
@@ -261,7 +261,7 @@ public sealed class FindingsTests
 
         Assert.Equal(
             warns,
-            extension is not null && BuiltInProxySupport.WarningOf(extension, [proxy], isComplete) is not null
+            extension is not null && BuiltInProxySupport.BuildWarning(extension, [proxy], isComplete) is not null
         );
     }
 
@@ -295,7 +295,7 @@ public sealed class FindingsTests
                 },
             }
         );
-        return ReadableCatalog.Of([
+        return ReadableCatalog.FromNodeDumps([
             new NodeDump
             {
                 Node = "n",

@@ -32,7 +32,7 @@ public sealed class GatewayFindingsTests
             DisconnectedAt = GoTime.From(Now.AddSeconds(-seconds)),
         };
 
-        Assert.Equal(found, KindsOf(stopped, Healthy with { Service = running }));
+        Assert.Equal(found, FormatKinds(stopped, Healthy with { Service = running }));
     }
 
     [Fact]
@@ -45,10 +45,10 @@ public sealed class GatewayFindingsTests
             Service = new() { ID = "edge", Kind = ServiceKinds.ApiGateway },
         };
 
-        Assert.Equal("critical gateway-no-listener", KindsOf(closed, closed));
+        Assert.Equal("critical gateway-no-listener", FormatKinds(closed, closed));
         Assert.Equal(
             "n/edge: lacks mesh:read",
-            Assert.Single(CallSteps.OfProxies("edge", [instance], [closed], Now)).Detail
+            Assert.Single(CallSteps.CheckProxies("edge", [instance], [closed], Now)).Detail
         );
     }
 
@@ -66,9 +66,9 @@ public sealed class GatewayFindingsTests
             NotAfter = GoTime.From(Now.AddDays(daysLeft)),
         };
 
-        Assert.Equal(found, KindsOf(Healthy with { Certificate = certificate }));
+        Assert.Equal(found, FormatKinds(Healthy with { Certificate = certificate }));
     }
 
-    private static string KindsOf(params ProxyStatus[] proxies) =>
-        string.Join(", ", MeshFindings.OfProxies(proxies, Now).Select(static it => $"{it.Severity} {it.Kind}"));
+    private static string FormatKinds(params ProxyStatus[] proxies) =>
+        string.Join(", ", MeshFindings.CheckProxies(proxies, Now).Select(static it => $"{it.Severity} {it.Kind}"));
 }

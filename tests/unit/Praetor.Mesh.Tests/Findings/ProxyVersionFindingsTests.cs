@@ -14,9 +14,9 @@ public sealed class ProxyVersionFindingsTests
         var current = new ProxyStatus { Node = "c1", ID = "web" };
         var old = current with { Build = "praetor 0.9.0", IsOutdated = true };
 
-        var note = Assert.Single(ProxyVersionFindings.Of([current, old, old with { Node = "c2" }]));
+        var note = Assert.Single(ProxyVersionFindings.Examine([current, old, old with { Node = "c2" }]));
 
         Assert.Equal((Finding.Note, "c1/web (praetor 0.9.0), c2/web (praetor 0.9.0)"), (note.Severity, note.Detail));
-        Assert.Empty(ProxyVersionFindings.Of([current]));
+        Assert.Empty(ProxyVersionFindings.Examine([current]));
     }
 }

@@ -28,7 +28,7 @@ public sealed class ApiGatewayPlanTests
     {
         var settled = Settle(AllHttp, Entry("service-defaults", "raw"), Gateway, Route(rule));
 
-        Assert.Equal(reasons, ReasonsOf(Find<HttpRoute>(settled, "http-route").Status));
+        Assert.Equal(reasons, FormatReasons(Find<HttpRoute>(settled, "http-route").Status));
         Assert.Equal(
             reasons == "Accepted Bound",
             Find<BoundApiGateway>(settled, "bound-api-gateway").Services?.ContainsKey("web")
@@ -68,7 +68,7 @@ public sealed class ApiGatewayPlanTests
 
         Assert.Equal(
             "InvalidJWTProviders NoConflict InvalidJWTProviderRef",
-            ReasonsOf(Find<ApiGateway>(settled, "api-gateway").Status)
+            FormatReasons(Find<ApiGateway>(settled, "api-gateway").Status)
         );
         Assert.Null(Find<BoundApiGateway>(settled, "bound-api-gateway").Listeners?[0].Routes);
     }
@@ -81,16 +81,16 @@ public sealed class ApiGatewayPlanTests
     {
         List<ConfigEntry> settled =
         [
-            .. ApiGatewayPlan.Changes(SetOf(entries), new GoTime(1, 0, GoTime.Utc)).Select(static it => it.Entry),
+            .. ApiGatewayPlan.Changes(BuildSet(entries), new GoTime(1, 0, GoTime.Utc)).Select(static it => it.Entry),
             .. entries,
         ];
-        Assert.Empty(ApiGatewayPlan.Changes(SetOf(settled), new GoTime(2, 0, GoTime.Utc)));
+        Assert.Empty(ApiGatewayPlan.Changes(BuildSet(settled), new GoTime(2, 0, GoTime.Utc)));
         return settled;
     }
 
     private static T Find<T>(List<ConfigEntry> entries, string kind)
         where T : class, IWireRecord<T> => entries.First(it => it.Kind == kind).As<T>();
 
-    private static string ReasonsOf(EntryStatus status) =>
+    private static string FormatReasons(EntryStatus status) =>
         string.Join(' ', (status.Conditions ?? []).Select(static it => it.Reason));
 }

@@ -18,7 +18,7 @@ public sealed class IntentionSetTests
         };
         Assert.Equal(
             Convert.FromHexString("defb44580d860ec5a01d59ce3a9b3a60b83f593b323903b277dcc65bb5a90a97"),
-            IntentionSet.Of(new ServiceIntentions { Name = "redis" }, source.Normalize("redis")).Hash
+            IntentionSet.ToIntention(new ServiceIntentions { Name = "redis" }, source.Normalize("redis")).Hash
         );
     }
 

@@ -31,7 +31,7 @@ public sealed class CaptureTests
         var replies = 0;
         foreach (var capture in Capture.Rpc)
         {
-            var (request, reply) = Reencoding.OfMethod(capture.Kind);
+            var (request, reply) = Reencoding.ForMethod(capture.Kind);
             AssertSame(capture.Id + " request", capture.Bytes, request);
             if (capture.Reply is not null)
             {
@@ -49,7 +49,7 @@ public sealed class CaptureTests
         // These messages are a string with several values in it.
         foreach (var capture in Capture.ConfigEntries)
         {
-            var (request, reply) = Reencoding.OfMethod(capture.Kind);
+            var (request, reply) = Reencoding.ForMethod(capture.Kind);
             Assert.Equal(capture.Id + Inner(capture.Bytes), capture.Id + Inner(request(capture.Bytes)));
             if (capture.Reply is { } bytes)
             {

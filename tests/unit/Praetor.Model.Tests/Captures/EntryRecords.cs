@@ -15,27 +15,27 @@ internal static class EntryRecords
 {
     public static readonly SortedList<string, (Func<ConfigEntry, ConfigEntry> Entry, Func<string, string> Json)> Again = new(StringComparer.Ordinal)
     {
-        [ConfigEntryKinds.ServiceDefaults] = Of<ServiceDefaults>(),
-        [ConfigEntryKinds.ProxyDefaults] = Of<ProxyDefaults>(),
-        [ConfigEntryKinds.ServiceRouter] = Of<ServiceRouter>(),
-        [ConfigEntryKinds.ServiceSplitter] = Of<ServiceSplitter>(),
-        [ConfigEntryKinds.ServiceResolver] = Of<ServiceResolver>(),
-        [ConfigEntryKinds.IngressGateway] = Of<IngressGateway>(),
-        [ConfigEntryKinds.TerminatingGateway] = Of<TerminatingGateway>(),
-        [ConfigEntryKinds.ServiceIntentions] = Of<ServiceIntentions>(),
-        [ConfigEntryKinds.Mesh] = Of<MeshConfig>(),
-        [ConfigEntryKinds.ExportedServices] = Of<ExportedServices>(),
-        [ConfigEntryKinds.SamenessGroup] = Of<SamenessGroup>(),
-        [ConfigEntryKinds.ApiGateway] = Of<ApiGateway>(),
-        [ConfigEntryKinds.BoundApiGateway] = Of<BoundApiGateway>(),
-        [ConfigEntryKinds.HttpRoute] = Of<HttpRoute>(),
-        [ConfigEntryKinds.TcpRoute] = Of<TcpRoute>(),
-        [ConfigEntryKinds.InlineCertificate] = Of<InlineCertificate>(),
-        [ConfigEntryKinds.JwtProvider] = Of<JwtProvider>(),
-[ConfigEntryKinds.FileSystemCertificate] = Of<FileSystemCertificate>(),
+        [ConfigEntryKinds.ServiceDefaults] = CreateConverters<ServiceDefaults>(),
+        [ConfigEntryKinds.ProxyDefaults] = CreateConverters<ProxyDefaults>(),
+        [ConfigEntryKinds.ServiceRouter] = CreateConverters<ServiceRouter>(),
+        [ConfigEntryKinds.ServiceSplitter] = CreateConverters<ServiceSplitter>(),
+        [ConfigEntryKinds.ServiceResolver] = CreateConverters<ServiceResolver>(),
+        [ConfigEntryKinds.IngressGateway] = CreateConverters<IngressGateway>(),
+        [ConfigEntryKinds.TerminatingGateway] = CreateConverters<TerminatingGateway>(),
+        [ConfigEntryKinds.ServiceIntentions] = CreateConverters<ServiceIntentions>(),
+        [ConfigEntryKinds.Mesh] = CreateConverters<MeshConfig>(),
+        [ConfigEntryKinds.ExportedServices] = CreateConverters<ExportedServices>(),
+        [ConfigEntryKinds.SamenessGroup] = CreateConverters<SamenessGroup>(),
+        [ConfigEntryKinds.ApiGateway] = CreateConverters<ApiGateway>(),
+        [ConfigEntryKinds.BoundApiGateway] = CreateConverters<BoundApiGateway>(),
+        [ConfigEntryKinds.HttpRoute] = CreateConverters<HttpRoute>(),
+        [ConfigEntryKinds.TcpRoute] = CreateConverters<TcpRoute>(),
+        [ConfigEntryKinds.InlineCertificate] = CreateConverters<InlineCertificate>(),
+        [ConfigEntryKinds.JwtProvider] = CreateConverters<JwtProvider>(),
+[ConfigEntryKinds.FileSystemCertificate] = CreateConverters<FileSystemCertificate>(),
     };
 
-    private static (Func<ConfigEntry, ConfigEntry>, Func<string, string>) Of<T>()
+    private static (Func<ConfigEntry, ConfigEntry>, Func<string, string>) CreateConverters<T>()
         where T : class, IWireRecord<T>, IJsonRecord<T> =>
         (
             static entry => ConfigEntry.Create(entry.Kind, entry.As<T>()),

@@ -67,10 +67,10 @@ internal static class Reencoding
         ["PreparedQuery"] = Record<PreparedQuery>,
     };
 
-    public static (Again Request, Again Reply) OfMethod(string name) =>
-        ServerMethods.Find(name) is { } method ? OfMethod((dynamic)method) : throw new KeyNotFoundException(name);
+    public static (Again Request, Again Reply) ForMethod(string name) =>
+        ServerMethods.Find(name) is { } method ? ForMethod((dynamic)method) : throw new KeyNotFoundException(name);
 
-    private static (Again Request, Again Reply) OfMethod<TRequest, TReply>(RpcMethod<TRequest, TReply> method) =>
+    private static (Again Request, Again Reply) ForMethod<TRequest, TReply>(RpcMethod<TRequest, TReply> method) =>
         (bytes => Codec(bytes, method.RequestCodec), bytes => Codec(bytes, method.ReplyCodec));
 
     private static byte[] Record<T>(ReadOnlySpan<byte> bytes)

@@ -51,7 +51,7 @@ public sealed class ServiceKindRulesTests
             Proxy = new() { Upstreams = upstreams },
         };
 
-        Assert.InRange(ServiceKindRules.FaultsOf(proxy).Sum(static it => it.Length), 16_000, 64_000);
+        Assert.InRange(ServiceKindRules.ListFaults(proxy).Sum(static it => it.Length), 16_000, 64_000);
     }
 
     [Theory]
@@ -59,7 +59,7 @@ public sealed class ServiceKindRulesTests
     public void Two_upstreams_need_different_names_and_different_listeners(Upstream second, string fault) =>
         Assert.Equal(
             fault.Length == 0 ? [] : [fault],
-            ServiceKindRules.FaultsOf(
+            ServiceKindRules.ListFaults(
                 new NodeService
                 {
                     Kind = ServiceKinds.ConnectProxy,
@@ -78,7 +78,7 @@ public sealed class ServiceKindRulesTests
                 "expose: invalid listener port: 0",
                 "expose: a path cannot be empty",
             ],
-            ServiceKindRules.FaultsOf(
+            ServiceKindRules.ListFaults(
                 new NodeService
                 {
                     Kind = ServiceKinds.ConnectProxy,
@@ -123,7 +123,7 @@ public sealed class ServiceKindRulesTests
         };
 
         Assert.Empty(
-            ServiceKindRules.FaultsOf(
+            ServiceKindRules.ListFaults(
                 new()
                 {
                     Kind = ServiceKinds.ConnectProxy,
@@ -138,7 +138,7 @@ public sealed class ServiceKindRulesTests
     public void A_native_service_needs_a_port_and_a_zone_needs_a_region() =>
         Assert.Equal(
             ["Port or SocketPath must be set for a Connect native service.", "zone cannot be set without region"],
-            ServiceKindRules.FaultsOf(
+            ServiceKindRules.ListFaults(
                 new NodeService
                 {
                     Connect = new ServiceConnect { Native = true },

@@ -28,7 +28,7 @@ public sealed class EncodedRecordTests
             static (all, it) => all.With(Encoding.UTF8.GetBytes(it.Key), it.Value)
         );
 
-        Assert.InRange(map.HeapBytes() / (double)HeapSize.OfMap(pairs, HeapSize.OfText), 0.9, 1.5);
+        Assert.InRange(map.HeapBytes() / (double)HeapSize.EstimateMap(pairs, HeapSize.EstimateText), 0.9, 1.5);
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class ConsulFilterTests
     public void Filters_match_what_they_match_in_Consul()
     {
         var differences = new List<string>();
-        foreach (var line in File.ReadLines(PathOf("cases.jsonl")))
+        foreach (var line in File.ReadLines(GetPath("cases.jsonl")))
         {
             using var document = JsonDocument.Parse(line);
             var it = document.RootElement;
@@ -48,7 +48,7 @@ public sealed class ConsulFilterTests
     private static Func<string, string> Evaluator<T>(string type)
         where T : class, IFilterRecord<T>, IJsonRecord<T>
     {
-        using var document = JsonDocument.Parse(File.ReadAllBytes(PathOf("records.json")));
+        using var document = JsonDocument.Parse(File.ReadAllBytes(GetPath("records.json")));
         T[] records =
         [
             .. document
@@ -62,5 +62,5 @@ public sealed class ConsulFilterTests
                 : error.Message;
     }
 
-    private static string PathOf(string name) => Path.Combine(AppContext.BaseDirectory, "Filters", name);
+    private static string GetPath(string name) => Path.Combine(AppContext.BaseDirectory, "Filters", name);
 }

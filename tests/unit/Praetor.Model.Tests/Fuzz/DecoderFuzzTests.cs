@@ -43,10 +43,10 @@ public sealed class DecoderFuzzTests
         [
             .. Capture.Log.Select(c => ($"log {c.Kind}", c.Bytes, Reencoding.OfLog[c.Kind])),
             .. Capture.Snapshot.Select(c => ($"snapshot {c.Kind}", c.Bytes, Reencoding.OfSnapshot[c.Kind])),
-            .. Capture.Rpc.Select(c => ($"request {c.Kind}", c.Bytes, Reencoding.OfMethod(c.Kind).Request)),
+            .. Capture.Rpc.Select(c => ($"request {c.Kind}", c.Bytes, Reencoding.ForMethod(c.Kind).Request)),
             .. Capture
                 .Rpc.Where(c => c.Reply is not null)
-                .Select(c => ($"reply {c.Kind}", c.Reply!, Reencoding.OfMethod(c.Kind).Reply)),
+                .Select(c => ($"reply {c.Kind}", c.Reply!, Reencoding.ForMethod(c.Kind).Reply)),
         ];
 
     private static IEnumerable<(string Type, string Text)> Bodies()

@@ -130,7 +130,7 @@ public sealed class JsonFieldLawTests
             return isNullable ? Outcome.Null : Outcome.Keeps;
         }
 
-        var wanted = EmptyFormOf(type);
+        var wanted = GetEmptyForm(type);
         if (form != wanted)
         {
             return Outcome.Rejected;
@@ -145,7 +145,7 @@ public sealed class JsonFieldLawTests
         return Outcome.Empty;
     }
 
-    private static string EmptyFormOf(Type type)
+    private static string GetEmptyForm(Type type)
     {
         // The empty text is no time.
         if (type == typeof(GoTime) || type == typeof(GoTime?))

@@ -11,7 +11,7 @@ public sealed class IdentityFileTests
 {
     private static readonly ClusterIdentity Identity = new() { CACertificates = "public", CAKey = "private" };
     private static readonly byte[] Hash = SHA256.HashData("snapshot"u8);
-    private static readonly RecoveryKey Key = new(SHA256.HashData("key"u8), RecoveryKey.FingerprintOf("private"));
+    private static readonly RecoveryKey Key = new(SHA256.HashData("key"u8), RecoveryKey.ComputeFingerprint("private"));
 
     /// <summary>RFC 9180, appendix A.1.1, sequence number 0.</summary>
     [Fact]
@@ -111,5 +111,5 @@ public sealed class IdentityFileTests
         DecoderFuzz.RunTexts([Key.Text], static text => RecoveryKey.Parse(text) is not null);
 
     private static byte[] Seal(ClusterIdentity identity) =>
-        IdentityFile.Seal(identity, RecoveryKey.PublicKeyOf(Key.PrivateKey), Hash, new SeededEntropy(new Random(1)));
+        IdentityFile.Seal(identity, RecoveryKey.DerivePublicKey(Key.PrivateKey), Hash, new SeededEntropy(new Random(1)));
 }

@@ -33,13 +33,13 @@ public sealed class LongReplyTests
 
         var length = AssertStreams(codec, new() { Nodes = new InstanceList(all) });
 
-        Assert.Equal(codec.LengthOf(new() { Nodes = all }), length);
+        Assert.Equal(codec.MeasureLength(new() { Nodes = all }), length);
     }
 
     private static long AssertStreams<T>(WireCodec<T> codec, T reply)
     {
         var before = GC.GetAllocatedBytesForCurrentThread();
-        var length = codec.LengthOf(reply);
+        var length = codec.MeasureLength(reply);
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, length / 2);
         return length;
     }

@@ -74,7 +74,7 @@ public sealed class ClusterFeaturesTests
             ConfigEntryKinds.All,
             static kind =>
             {
-                var type = RecordOf(kind);
+                var type = GetRecordType(kind);
                 var isKnown = KnownToConsul.Contains($"kind.{kind}");
                 Assert.Equal(isKnown, FeatureSearch.In(RequestFor(kind, New(type))) is null);
                 Assert.Empty(isKnown ? UndeclaredIn(type, kind, record => RequestFor(kind, record)) : []);
@@ -97,12 +97,12 @@ public sealed class ClusterFeaturesTests
 
     /// <param name="toCommand">Builds the command around a record of the type.</param>
     private static IEnumerable<string> UndeclaredIn(Type type, string path, Func<object, object> toCommand) =>
-        FieldsOf(type)
+        ListFields(type)
             // A sidecar's definition can contain a sidecar again.
             .Where(field => path.Split('.').Count(it => it == field.Name) < 3)
             .SelectMany(field =>
             {
-                var element = ElementOf(field.PropertyType);
+                var element = GetElementType(field.PropertyType);
                 if (KnownToConsul.Contains($"{type.Name}.{field.Name}"))
                 {
                     return UndeclaredIn(element, $"{path}.{field.Name}", With);
@@ -113,7 +113,7 @@ public sealed class ClusterFeaturesTests
                 object With(object value) => toCommand(Set(New(type), field, value));
             });
 
-    private static Type RecordOf(string kind) => ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0];
+    private static Type GetRecordType(string kind) => ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0];
 
     private static ConfigEntryRequest RequestFor(string kind, object record) =>
         new((ConfigEntry)ConfigEntry.Create(kind, (dynamic)record));
@@ -122,13 +122,13 @@ public sealed class ClusterFeaturesTests
         type.GetInterfaces()
             .Any(static it => it.IsGenericType && it.GetGenericTypeDefinition() == typeof(IWireRecord<>));
 
-    private static IEnumerable<PropertyInfo> FieldsOf(Type type) =>
+    private static IEnumerable<PropertyInfo> ListFields(Type type) =>
         IsRecord(type)
             ? type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(static it => it.CanWrite)
             : [];
 
     /// <summary>Unwraps lists, maps, nullable values and stored records.</summary>
-    private static Type ElementOf(Type type) => type.IsGenericType ? ElementOf(type.GenericTypeArguments[^1]) : type;
+    private static Type GetElementType(Type type) => type.IsGenericType ? GetElementType(type.GenericTypeArguments[^1]) : type;
 
     private static object New(Type type, params object[] arguments)
     {
@@ -152,15 +152,15 @@ public sealed class ClusterFeaturesTests
         }
 
         var sample = type == typeof(GoDuration) ? GoDuration.FromSeconds(1) : New(type);
-        foreach (var field in FieldsOf(type))
+        foreach (var field in ListFields(type))
         {
-            Set(sample, field, Sample(ElementOf(field.PropertyType)));
+            Set(sample, field, Sample(GetElementType(field.PropertyType)));
         }
 
         return sample;
     }
 
-    /// <summary>The inverse of <see cref="ElementOf"/> for a value.</summary>
+    /// <summary>The inverse of <see cref="GetElementType"/> for a value.</summary>
     private static object Wrap(Type type, object element)
     {
         if (!type.IsGenericType || type.IsValueType)

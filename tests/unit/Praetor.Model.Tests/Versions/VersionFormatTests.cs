@@ -12,7 +12,7 @@ public sealed class VersionFormatTests
     [InlineData("1.20.0:praetor-1.0.0-rc.1", 1)]
     [InlineData("1.20.0:cv12:praetor-1.11.0", 12)]
     public void Build_tag_has_the_supported_version(string build, int version) =>
-        Assert.Equal(version, MemberVersion.ClusterVersionOf(new SortedList<string, string> { ["build"] = build }));
+        Assert.Equal(version, MemberVersion.ReadClusterVersion(new SortedList<string, string> { ["build"] = build }));
 
     [Theory]
     [InlineData("1 auto 0", 1, false, 0)]

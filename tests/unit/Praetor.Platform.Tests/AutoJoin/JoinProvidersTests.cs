@@ -107,7 +107,7 @@ public sealed class JoinProvidersTests : IDisposable
     public void Aws_requests_are_signed_as_documented()
     {
         var credentials = new AwsCredentials("AKIDEXAMPLE", "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY", "");
-        var headers = new AwsSignature(credentials, "us-east-1", "service").HeadersOf(
+        var headers = new AwsSignature(credentials, "us-east-1", "service").BuildHeaders(
             new WebCall(new Uri("https://example.amazonaws.com/")),
             new DateTimeOffset(2015, 8, 30, 12, 36, 0, TimeSpan.Zero)
         );

@@ -12,13 +12,13 @@ public sealed class FileChangesTests : IDisposable
     [Fact]
     public void Change_is_reported_once_after_the_files_have_stopped_changing()
     {
-        File.WriteAllText(PathOf("a.hcl"), "1");
+        File.WriteAllText(GetPath("a.hcl"), "1");
         var changes = new FileChanges([_directory]);
         Assert.False(changes.HaveSettled());
 
-        File.WriteAllText(PathOf("a.hcl"), "12");
+        File.WriteAllText(GetPath("a.hcl"), "12");
         Assert.False(changes.HaveSettled());
-        File.WriteAllText(PathOf("b.hcl"), "1");
+        File.WriteAllText(GetPath("b.hcl"), "1");
         Assert.False(changes.HaveSettled());
         Assert.True(changes.HaveSettled());
         Assert.False(changes.HaveSettled());
@@ -33,19 +33,19 @@ public sealed class FileChangesTests : IDisposable
     {
         foreach (var version in (string[])["v1", "v2"])
         {
-            Directory.CreateDirectory(PathOf(version));
-            File.WriteAllText(PathOf($"{version}/a.hcl"), version);
+            Directory.CreateDirectory(GetPath(version));
+            File.WriteAllText(GetPath($"{version}/a.hcl"), version);
         }
 
-        File.SetLastWriteTimeUtc(PathOf("v1/a.hcl"), DateTime.UnixEpoch);
+        File.SetLastWriteTimeUtc(GetPath("v1/a.hcl"), DateTime.UnixEpoch);
 
-        Directory.CreateSymbolicLink(PathOf("data"), PathOf("v1"));
-        Directory.CreateDirectory(PathOf("config"));
-        File.CreateSymbolicLink(PathOf("config/a.hcl"), PathOf("data/a.hcl"));
-        var changes = new FileChanges([PathOf("config")]);
+        Directory.CreateSymbolicLink(GetPath("data"), GetPath("v1"));
+        Directory.CreateDirectory(GetPath("config"));
+        File.CreateSymbolicLink(GetPath("config/a.hcl"), GetPath("data/a.hcl"));
+        var changes = new FileChanges([GetPath("config")]);
 
-        Directory.Delete(PathOf("data"));
-        Directory.CreateSymbolicLink(PathOf("data"), PathOf("v2"));
+        Directory.Delete(GetPath("data"));
+        Directory.CreateSymbolicLink(GetPath("data"), GetPath("v2"));
 
         Assert.False(changes.HaveSettled());
         Assert.True(changes.HaveSettled());
@@ -54,14 +54,14 @@ public sealed class FileChangesTests : IDisposable
     [Fact]
     public void A_file_that_is_deleted_is_a_change()
     {
-        File.WriteAllText(PathOf("a.hcl"), "1");
-        var changes = new FileChanges([PathOf("a.hcl")]);
+        File.WriteAllText(GetPath("a.hcl"), "1");
+        var changes = new FileChanges([GetPath("a.hcl")]);
 
-        File.Delete(PathOf("a.hcl"));
+        File.Delete(GetPath("a.hcl"));
 
         Assert.False(changes.HaveSettled());
         Assert.True(changes.HaveSettled());
     }
 
-    private string PathOf(string name) => Path.Combine(_directory, name);
+    private string GetPath(string name) => Path.Combine(_directory, name);
 }

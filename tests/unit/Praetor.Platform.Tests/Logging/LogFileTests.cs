@@ -14,8 +14,8 @@ public sealed class LogFileTests : IDisposable
     [Fact]
     public void Rotation_renames_the_target_of_a_symbolic_link()
     {
-        var disk = Directory.CreateDirectory(PathOf("disk"));
-        File.CreateSymbolicLink(PathOf("consul.log"), PathOf("disk/real.log"));
+        var disk = Directory.CreateDirectory(GetPath("disk"));
+        File.CreateSymbolicLink(GetPath("consul.log"), GetPath("disk/real.log"));
         using var file = Open("", sizeMax: 1, kept: 1);
         file.Write("1");
         file.Write("2");
@@ -53,7 +53,7 @@ public sealed class LogFileTests : IDisposable
     public void Existing_log_file_is_appended_to()
     {
         Open("").Dispose();
-        File.WriteAllText(PathOf("consul.log"), "before\n");
+        File.WriteAllText(GetPath("consul.log"), "before\n");
         using var file = Open("");
         file.Write("after\n");
 
@@ -93,7 +93,7 @@ public sealed class LogFileTests : IDisposable
     [InlineData(-1, new string[0])]
     public void Number_of_rotated_files_is_limited(int kept, string[] expected)
     {
-        File.WriteAllText(PathOf("consul-other.log"), "not ours");
+        File.WriteAllText(GetPath("consul-other.log"), "not ours");
         using var file = Open("", sizeMax: 1, kept);
         foreach (var text in (string[])["1", "2", "3", "4"])
         {
@@ -101,7 +101,7 @@ public sealed class LogFileTests : IDisposable
         }
 
         Assert.Equal(expected, OldContents());
-        Assert.True(File.Exists(PathOf("consul-other.log")));
+        Assert.True(File.Exists(GetPath("consul-other.log")));
     }
 
     [Theory]
@@ -110,7 +110,7 @@ public sealed class LogFileTests : IDisposable
     [InlineData("consul-2-1693400777323096000.log")]
     public void A_file_with_another_number_in_its_name_is_not_deleted(string other)
     {
-        File.WriteAllText(PathOf(other), "not ours");
+        File.WriteAllText(GetPath(other), "not ours");
         using var file = Open("", sizeMax: 1, kept: -1);
         file.Write("1");
         file.Write("2");
@@ -121,7 +121,7 @@ public sealed class LogFileTests : IDisposable
     [Fact]
     public void The_newest_file_is_kept_after_the_clock_was_set_back()
     {
-        File.WriteAllText(PathOf("consul-4000000000000000000.log"), "0");
+        File.WriteAllText(GetPath("consul-4000000000000000000.log"), "0");
         using var file = Open("", sizeMax: 1, kept: 1);
         file.Write("1");
         file.Write("2");
@@ -132,8 +132,8 @@ public sealed class LogFileTests : IDisposable
     [Fact]
     public void Restart_does_not_reset_the_age_of_a_log_file()
     {
-        File.WriteAllText(PathOf("consul.log"), "old");
-        File.SetLastWriteTimeUtc(PathOf("consul.log"), _clock.GetUtcNow().UtcDateTime);
+        File.WriteAllText(GetPath("consul.log"), "old");
+        File.SetLastWriteTimeUtc(GetPath("consul.log"), _clock.GetUtcNow().UtcDateTime);
         _clock.Advance(TimeSpan.FromDays(9));
         using var file = Open("");
         file.Write("a");
@@ -145,7 +145,7 @@ public sealed class LogFileTests : IDisposable
     [Fact]
     public void Logging_starts_on_a_new_line_after_a_truncated_line()
     {
-        File.WriteAllText(PathOf("consul.log"), "cu");
+        File.WriteAllText(GetPath("consul.log"), "cu");
         using var file = Open("");
         file.Write("a\n");
         file.Write("b\n");
@@ -160,10 +160,10 @@ public sealed class LogFileTests : IDisposable
     {
         using var file = Open("");
         file.Write("a");
-        File.Move(PathOf("consul.log"), PathOf("consul.log.1"));
+        File.Move(GetPath("consul.log"), GetPath("consul.log.1"));
         if (createsNext)
         {
-            File.WriteAllText(PathOf("consul.log"), "");
+            File.WriteAllText(GetPath("consul.log"), "");
         }
 
         file.Write("b");
@@ -177,7 +177,7 @@ public sealed class LogFileTests : IDisposable
     {
         using var file = Open("");
         file.Write("long line\n");
-        using (var other = new FileStream(PathOf("consul.log"), FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
+        using (var other = new FileStream(GetPath("consul.log"), FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
         {
             other.SetLength(0);
         }
@@ -207,9 +207,9 @@ public sealed class LogFileTests : IDisposable
             _clock
         );
 
-    private string PathOf(string name) => Path.Combine(_directory, name);
+    private string GetPath(string name) => Path.Combine(_directory, name);
 
-    private string Content(string name) => File.ReadAllText(PathOf(name));
+    private string Content(string name) => File.ReadAllText(GetPath(name));
 
     private IEnumerable<string> Names() => new DirectoryInfo(_directory).GetFiles().Select(static file => file.Name);
 

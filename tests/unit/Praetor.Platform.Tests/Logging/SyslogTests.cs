@@ -51,7 +51,7 @@ public sealed class SyslogTests : IDisposable
     public void A_message_has_facility_severity_time_and_process()
     {
         using var daemon = Daemon();
-        using var syslog = new Syslog(SyslogFacility.NumberOf("local0")!.Value, _clock, _path);
+        using var syslog = new Syslog(SyslogFacility.ParseNumber("local0")!.Value, _clock, _path);
         syslog.Send(SyslogSeverity.Notice, "[INFO]  agent: ready\n");
 
         var time = _clock.GetLocalNow();
@@ -84,7 +84,7 @@ public sealed class SyslogTests : IDisposable
     [InlineData("LOCAL8", null)]
     [InlineData("", null)]
     public void Facilities_have_the_numbers_of_the_standard(string name, int? number) =>
-        Assert.Equal(number, SyslogFacility.NumberOf(name));
+        Assert.Equal(number, SyslogFacility.ParseNumber(name));
 
     private Socket Daemon()
     {

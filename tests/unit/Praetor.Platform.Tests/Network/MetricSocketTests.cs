@@ -16,7 +16,7 @@ public sealed class MetricSocketTests
     public async Task Packets_arrive_at_a_host_and_port(string host)
     {
         using var server = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
-        using var socket = new MetricSocket($"{host}:{PortOf(server.Client)}", usesTcp: false);
+        using var socket = new MetricSocket($"{host}:{GetPort(server.Client)}", usesTcp: false);
         await socket.SendAsync(Line, CancellationToken.None);
 
         Assert.Equal(Line, (await server.ReceiveAsync()).Buffer);
@@ -40,7 +40,7 @@ public sealed class MetricSocketTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var address = $"127.0.0.1:{PortOf(listener.Server)}";
+        var address = $"127.0.0.1:{GetPort(listener.Server)}";
         using var socket = new MetricSocket(address, usesTcp: true);
         await socket.SendAsync(Line, CancellationToken.None);
         (await listener.AcceptSocketAsync()).Close();
@@ -64,7 +64,7 @@ public sealed class MetricSocketTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var address = $"127.0.0.1:{PortOf(listener.Server)}";
+        var address = $"127.0.0.1:{GetPort(listener.Server)}";
         listener.Stop();
         using var socket = new MetricSocket(address, usesTcp: true);
 
@@ -83,5 +83,5 @@ public sealed class MetricSocketTests
         await Assert.ThrowsAsync<IOException>(async () => await socket.SendAsync(Line, CancellationToken.None));
     }
 
-    private static int PortOf(Socket socket) => ((IPEndPoint)socket.LocalEndPoint!).Port; // It is bound.
+    private static int GetPort(Socket socket) => ((IPEndPoint)socket.LocalEndPoint!).Port; // It is bound.
 }

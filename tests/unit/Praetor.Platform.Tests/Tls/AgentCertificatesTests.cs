@@ -49,7 +49,7 @@ public sealed class AgentCertificatesTests : IDisposable
     {
         var before = _certificates.Current;
         // The key of another certificate.
-        File.WriteAllText(_files.PathOf("key.pem"), _root.Issue("b").Key);
+        File.WriteAllText(_files.GetPath("key.pem"), _root.Issue("b").Key);
         for (var round = 0; round < 5; round++)
         {
             _certificates.CheckFiles();

@@ -11,28 +11,28 @@ internal sealed class TlsDirectory : IDisposable
     public TlsProtocolSettings Settings =>
         new()
         {
-            CAFile = PathOf("ca.pem"),
-            CertificateFile = PathOf("cert.pem"),
-            KeyFile = PathOf("key.pem"),
+            CAFile = GetPath("ca.pem"),
+            CertificateFile = GetPath("cert.pem"),
+            KeyFile = GetPath("key.pem"),
             VerifiesIncoming = true,
             VerifiesOutgoing = true,
             VerifiesServerName = true,
         };
 
-    public string PathOf(string name) => Path.Combine(_path, name);
+    public string GetPath(string name) => Path.Combine(_path, name);
 
     /// <summary>Writes certificate and key.</summary>
     public TlsDirectory With((string Certificate, string Key) pair)
     {
-        File.WriteAllText(PathOf("cert.pem"), pair.Certificate);
-        File.WriteAllText(PathOf("key.pem"), pair.Key);
+        File.WriteAllText(GetPath("cert.pem"), pair.Certificate);
+        File.WriteAllText(GetPath("key.pem"), pair.Key);
         return this;
     }
 
     /// <summary>Writes the CA.</summary>
     public TlsDirectory Trusting(string ca)
     {
-        File.WriteAllText(PathOf("ca.pem"), ca);
+        File.WriteAllText(GetPath("ca.pem"), ca);
         return this;
     }
 

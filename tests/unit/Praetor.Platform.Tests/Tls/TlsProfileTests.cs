@@ -34,7 +34,7 @@ public sealed class TlsProfileTests : IDisposable
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
         _client.With((isOfMesh ? mesh : _root).Issue(Name)).Trusting(_root.Pem);
         var server = TlsProfiles.Load(new TlsSettings { Rpc = _server.Settings, Https = new() });
-        server.Mesh.TrustClientsOf(() => mesh.Pem);
+        server.Mesh.TrustClientRoots(() => mesh.Pem);
         var (serverEnd, clientEnd) = DuplexStream.Connect();
 
         var connecting = Load(_client.Settings).ConnectAsync(clientEnd, Name, TestContext.Current.CancellationToken);
@@ -51,7 +51,7 @@ public sealed class TlsProfileTests : IDisposable
         _server.With(mesh.Issue(Name)).Trusting(_root.Pem);
         _client.With(_root.Issue(Name)).Trusting(_root.Pem);
         var client = TlsProfiles.Load(new TlsSettings { Rpc = _client.Settings, Https = new() });
-        client.Mesh.TrustClientsOf(() => mesh.Pem);
+        client.Mesh.TrustClientRoots(() => mesh.Pem);
         var (serverEnd, clientEnd) = DuplexStream.Connect();
 
         var accepted = SideAsync(() =>
@@ -134,7 +134,7 @@ public sealed class TlsProfileTests : IDisposable
     {
         using var forger = TestCA.Root();
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
-        _client.With(forger.IssueWithSerialOf(_root, Name)).Trusting(_root.Pem);
+        _client.With(forger.IssueWithSameSerial(_root, Name)).Trusting(_root.Pem);
 
         var (server, _) = await HandshakeAsync(_server.Settings, _client.Settings);
         var (_, client) = await HandshakeAsync(_client.Settings, _server.Settings);
@@ -170,11 +170,11 @@ public sealed class TlsProfileTests : IDisposable
     {
         _server.With(_root.Issue(Name)).Trusting("nothing");
         Assert.Equal(
-            $"Error loading CA File: no certificate in PEM form in {_server.PathOf("ca.pem")}",
+            $"Error loading CA File: no certificate in PEM form in {_server.GetPath("ca.pem")}",
             Validate(_server.Settings)
         );
         Assert.Equal(
-            $"Failed to load cert/key pair: open {_client.PathOf("cert.pem")}: no such file or directory",
+            $"Failed to load cert/key pair: open {_client.GetPath("cert.pem")}: no such file or directory",
             Validate(_client.Settings)
         );
         Assert.Equal(

@@ -25,7 +25,7 @@ public sealed class OSServiceProbeTests
     ) =>
         Assert.Equal(
             new ProbeResult(status, output),
-            new Systemd("systemctl").ResultOf("web", 0, $"LoadState={load}\nActiveState={active}\n")
+            new Systemd("systemctl").ToResult("web", 0, $"LoadState={load}\nActiveState={active}\n")
         );
 
     /// <summary>Bug: the agent did not start if /proc was mounted with hidepid.</summary>

@@ -26,8 +26,8 @@ public sealed class AccessRulesTests
             {
                 rbac.Policies[$"{count}"] = new Policy
                 {
-                    Principals = { Several(() => PrincipalOf(random, 3), random) },
-                    Permissions = { Several(() => PermissionOf(random, 3), random) },
+                    Principals = { Several(() => GeneratePrincipal(random, 3), random) },
+                    Permissions = { Several(() => GeneratePermission(random, 3), random) },
                 };
             }
 
@@ -124,7 +124,7 @@ public sealed class AccessRulesTests
     private static List<T> Several<T>(Func<T> one, Random random) =>
         [.. Enumerable.Range(0, random.Next(1, 4)).Select(_ => one())];
 
-    private static Principal PrincipalOf(Random random, int depth) =>
+    private static Principal GeneratePrincipal(Random random, int depth) =>
         random.Next(depth == 0 ? 3 : 6) switch
         {
             0 => new() { Any = true },
@@ -136,19 +136,19 @@ public sealed class AccessRulesTests
             {
                 Header = new() { Name = "X", ExactMatch = Names[random.Next(3)] },
             },
-            3 => new() { NotId = PrincipalOf(random, depth - 1) },
-            4 => new() { AndIds = new() { Ids = { Several(() => PrincipalOf(random, depth - 1), random) } } },
-            _ => new() { OrIds = new() { Ids = { Several(() => PrincipalOf(random, depth - 1), random) } } },
+            3 => new() { NotId = GeneratePrincipal(random, depth - 1) },
+            4 => new() { AndIds = new() { Ids = { Several(() => GeneratePrincipal(random, depth - 1), random) } } },
+            _ => new() { OrIds = new() { Ids = { Several(() => GeneratePrincipal(random, depth - 1), random) } } },
         };
 
-    private static Permission PermissionOf(Random random, int depth) =>
+    private static Permission GeneratePermission(Random random, int depth) =>
         random.Next(depth == 0 ? 2 : 5) switch
         {
             0 => new() { Any = true },
             1 => new() { UrlPath = new() { Path = new() { Exact = Names[random.Next(3)] } } },
-            2 => new() { NotRule = PermissionOf(random, depth - 1) },
-            3 => new() { AndRules = new() { Rules = { Several(() => PermissionOf(random, depth - 1), random) } } },
-            _ => new() { OrRules = new() { Rules = { Several(() => PermissionOf(random, depth - 1), random) } } },
+            2 => new() { NotRule = GeneratePermission(random, depth - 1) },
+            3 => new() { AndRules = new() { Rules = { Several(() => GeneratePermission(random, depth - 1), random) } } },
+            _ => new() { OrRules = new() { Rules = { Several(() => GeneratePermission(random, depth - 1), random) } } },
         };
 
     private static bool Holds(Principal rule, string caller, string header) =>

@@ -45,7 +45,7 @@ public sealed class JwtTests : IDisposable
         await using var proxy = await TestProxy.StartAsync(Sidecar());
         var client = await proxy.ConnectAsAsync("api");
 
-        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", HeaderOf(TokenOf(token))));
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", FormatHeader(CreateToken(token))));
         proxy.AssertLogged(cause);
     }
 
@@ -62,7 +62,7 @@ public sealed class JwtTests : IDisposable
         await using var proxy = await TestProxy.StartAsync(config);
         var client = await proxy.ConnectAsAsync("api");
 
-        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", HeaderOf(TokenOf(token))));
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", FormatHeader(CreateToken(token))));
     }
 
     [Theory]
@@ -75,7 +75,7 @@ public sealed class JwtTests : IDisposable
         await using var proxy = await TestProxy.StartAsync(Sidecar());
         var client = await proxy.ConnectAsAsync("api");
 
-        await proxy.AssertOutcomeAsync(expected, await client.GetAsync(path, HeaderOf(SignedWith("role", role))));
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync(path, FormatHeader(SignedWith("role", role))));
     }
 
     [Theory]
@@ -86,7 +86,7 @@ public sealed class JwtTests : IDisposable
         await using var proxy = await TestProxy.StartAsync(Sidecar(provider));
         var client = await proxy.ConnectAsAsync("api");
 
-        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", HeaderOf(TokenOf("valid"))));
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", FormatHeader(CreateToken("valid"))));
     }
 
     [Theory]
@@ -98,7 +98,7 @@ public sealed class JwtTests : IDisposable
     {
         await using var proxy = await TestProxy.StartAsync(Sidecar());
         var client = await proxy.ConnectAsAsync("api");
-        var token = TokenOf("valid");
+        var token = CreateToken("valid");
 
         var status = await client.GetAsync(path.Replace("TOKEN", token), header.Replace("TOKEN", token));
 
@@ -120,7 +120,7 @@ public sealed class JwtTests : IDisposable
         proxy.Web.Respond = _ => new WebReply(keysStatus, KeySet);
         var client = await proxy.ConnectAsAsync("api");
 
-        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", HeaderOf(TokenOf(token))));
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", FormatHeader(CreateToken(token))));
     }
 
     [Theory]
@@ -136,7 +136,7 @@ public sealed class JwtTests : IDisposable
             200,
             await client.GetAsync(
                 "/",
-                HeaderOf(TokenOf(token)),
+                FormatHeader(CreateToken(token)),
                 "x-user-jwt: from-the-client",
                 "x_user_jwt: from-the-client"
             )
@@ -158,7 +158,7 @@ public sealed class JwtTests : IDisposable
         proxy.Web.Released = new TaskCompletionSource().Task;
         var client = await proxy.ConnectAsAsync("api");
 
-        Assert.Equal(403, await client.GetAsync("/", HeaderOf(TokenOf("valid"))));
+        Assert.Equal(403, await client.GetAsync("/", FormatHeader(CreateToken("valid"))));
     }
 
     [Fact]
@@ -166,7 +166,7 @@ public sealed class JwtTests : IDisposable
     {
         await using var proxy = await TestProxy.StartAsync(Sidecar());
         var client = await proxy.ConnectAsAsync("api");
-        var header = HeaderOf(TokenOf("valid"));
+        var header = FormatHeader(CreateToken("valid"));
 
         Assert.Equal(200, await client.GetAsync("/", header));
         Assert.Equal(403, await client.GetAsync("/"));
@@ -212,16 +212,16 @@ public sealed class JwtTests : IDisposable
             } }
             """;
 
-    private static string HeaderOf(string token) => token.Length == 0 ? "" : $"Authorization: Bearer {token}";
+    private static string FormatHeader(string token) => token.Length == 0 ? "" : $"Authorization: Bearer {token}";
 
     /// <summary>Each token differs from the valid token in one respect. The default clock skew is 60 seconds.</summary>
-    private string TokenOf(string description) =>
+    private string CreateToken(string description) =>
         description switch
         {
             "valid" => _provider.Sign(Claims()),
             "missing" => "",
             "malformed" => "a.b",
-            "claims changed after signing" => WithSignatureOf(SignedWith("role", "admin"), TokenOf("valid")),
+            "claims changed after signing" => ReplaceWithSignature(SignedWith("role", "admin"), CreateToken("valid")),
             "signature removed" => TokenSigner.Token(new { alg = "ES256" }, Claims(), static _ => []),
             "algorithm none" => TokenSigner.Token(new { alg = "none" }, Claims(), static _ => []),
             "HMAC with the public key as the secret" => TokenSigner.Token(
@@ -259,7 +259,7 @@ public sealed class JwtTests : IDisposable
         return _provider.Sign(claims);
     }
 
-    private static string WithSignatureOf(string token, string other) =>
+    private static string ReplaceWithSignature(string token, string other) =>
         token[..token.LastIndexOf('.')] + other[other.LastIndexOf('.')..];
 
     private static Dictionary<string, object> Claims() =>

@@ -20,11 +20,11 @@ public sealed class UpstreamClusterTests
         for (var trial = 0; trial < 200; trial++)
         {
             var weights = Enumerable.Range(0, random.Next(1, 7)).Select(_ => random.Next(1, 20)).ToList();
-            var cluster = ClusterOf("api", "", [.. weights.Select((weight, port) => HostOf(port, weight: weight))]);
+            var cluster = BuildCluster("api", "", [.. weights.Select((weight, port) => BuildHost(port, weight: weight))]);
 
             var counts = Enumerable
                 .Range(0, weights.Sum())
-                .CountBy(_ => PortOf(cluster.Choose(null, null)))
+                .CountBy(_ => GetPort(cluster.Choose(null, null)))
                 .OrderBy(static it => it.Key);
 
             Assert.Equal(weights, counts.Select(static it => it.Value));
@@ -41,19 +41,19 @@ public sealed class UpstreamClusterTests
         int percent
     )
     {
-        ClusterOf(
+        BuildCluster(
             "near",
             NoPanic,
-            [.. Enumerable.Range(0, 4).Select(port => HostOf(port, isHealthy: port < healthyOfFour))]
+            [.. Enumerable.Range(0, 4).Select(port => BuildHost(port, isHealthy: port < healthyOfFour))]
         );
-        ClusterOf("far", NoPanic, [HostOf(9)]);
-        var both = ClusterOf(
+        BuildCluster("far", NoPanic, [BuildHost(9)]);
+        var both = BuildCluster(
             "both",
             "'clusterType':{'typedConfig':{'@type':'type.googleapis.com/envoy.extensions.clusters.aggregate.v3.ClusterConfig','clusters':['near','far']}}",
             []
         );
 
-        Assert.Equal(percent, Enumerable.Range(0, 100).Count(hash => PortOf(both.Choose((ulong)hash, null)) != 9));
+        Assert.Equal(percent, Enumerable.Range(0, 100).Count(hash => GetPort(both.Choose((ulong)hash, null)) != 9));
     }
 
     [Theory]
@@ -61,46 +61,46 @@ public sealed class UpstreamClusterTests
     [InlineData(NoPanic, 1)]
     public void Unhealthy_hosts_are_used_only_below_the_panic_threshold(string settings, int used)
     {
-        var cluster = ClusterOf("api", settings, [HostOf(1), HostOf(2, isHealthy: false), HostOf(3, isHealthy: false)]);
+        var cluster = BuildCluster("api", settings, [BuildHost(1), BuildHost(2, isHealthy: false), BuildHost(3, isHealthy: false)]);
 
-        Assert.Equal(used, PortsOf(cluster).Count);
+        Assert.Equal(used, ListPorts(cluster).Count);
     }
 
     [Fact]
     public void Ejection_time_of_a_host_grows_and_survives_changes_of_other_hosts()
     {
-        var cluster = ClusterOf(
+        var cluster = BuildCluster(
             "api",
             $"{NoPanic},'outlierDetection':{{'consecutive5xx':1,'maxEjectionPercent':50}}",
-            [HostOf(1), HostOf(2)]
+            [BuildHost(1), BuildHost(2)]
         );
         var hosts = Enumerable
             .Range(0, 2)
             .Select(_ => cluster.Choose(null, null))
             .OfType<Host>()
-            .OrderBy(PortOf)
+            .OrderBy(GetPort)
             .ToList();
         foreach (var seconds in (int[])[30, 60])
         {
             hosts.ForEach(host => cluster.Report(host, hasFailed: true));
-            cluster.Assign(AssignmentOf([HostOf(2), HostOf(1)]));
+            cluster.Assign(BuildAssignment([BuildHost(2), BuildHost(1)]));
 
             _proxy.Clock.Advance(TimeSpan.FromSeconds(seconds - 1));
-            Assert.Equal([2], PortsOf(cluster));
+            Assert.Equal([2], ListPorts(cluster));
             _proxy.Clock.Advance(TimeSpan.FromSeconds(1));
-            Assert.Equal([1, 2], PortsOf(cluster));
+            Assert.Equal([1, 2], ListPorts(cluster));
         }
     }
 
     /// <summary>Bug: all calls failed after a new container had taken over the address of a stale instance.</summary>
     [Fact]
     public void Healthy_instance_wins_over_a_critical_instance_with_the_same_address() =>
-        Assert.Equal([1], PortsOf(ClusterOf("api", NoPanic, [HostOf(1, isHealthy: false), HostOf(1)])));
+        Assert.Equal([1], ListPorts(BuildCluster("api", NoPanic, [BuildHost(1, isHealthy: false), BuildHost(1)])));
 
     [Fact]
     public void Aggregate_that_names_itself_has_no_host() =>
         Assert.Null(
-            ClusterOf(
+            BuildCluster(
                     "loop",
                     "'clusterType':{'typedConfig':{'@type':'type.googleapis.com/envoy.extensions.clusters.aggregate.v3.ClusterConfig','clusters':['loop']}}",
                     []
@@ -108,7 +108,7 @@ public sealed class UpstreamClusterTests
                 .Choose(null, null)
         );
 
-    private static LbEndpoint HostOf(int port, int weight = 1, bool isHealthy = true) =>
+    private static LbEndpoint BuildHost(int port, int weight = 1, bool isHealthy = true) =>
         new()
         {
             Endpoint = new()
@@ -122,18 +122,18 @@ public sealed class UpstreamClusterTests
             HealthStatus = isHealthy ? HealthStatus.Healthy : HealthStatus.Unhealthy,
         };
 
-    private static ClusterLoadAssignment AssignmentOf(LbEndpoint[] hosts) =>
+    private static ClusterLoadAssignment BuildAssignment(LbEndpoint[] hosts) =>
         new() { Endpoints = { new LocalityLbEndpoints { LbEndpoints = { hosts } } } };
 
-    private static int PortOf(Host? host) => Assert.IsType<System.Net.IPEndPoint>(host?.Address).Port;
+    private static int GetPort(Host? host) => Assert.IsType<System.Net.IPEndPoint>(host?.Address).Port;
 
-    private static List<int> PortsOf(UpstreamCluster cluster) =>
-        [.. Enumerable.Range(0, 12).Select(_ => PortOf(cluster.Choose(null, null))).Distinct().Order()];
+    private static List<int> ListPorts(UpstreamCluster cluster) =>
+        [.. Enumerable.Range(0, 12).Select(_ => GetPort(cluster.Choose(null, null))).Distinct().Order()];
 
-    private UpstreamCluster ClusterOf(string name, string settings, LbEndpoint[] hosts)
+    private UpstreamCluster BuildCluster(string name, string settings, LbEndpoint[] hosts)
     {
         var cluster = TestTables.Json.Parse<Cluster>($"{{{settings}}}".Replace('\'', '"'));
-        (cluster.Name, cluster.LoadAssignment) = (name, AssignmentOf(hosts));
+        (cluster.Name, cluster.LoadAssignment) = (name, BuildAssignment(hosts));
         Assert.Null(_proxy.Put(name, cluster));
         return Assert.IsType<UpstreamCluster>(_proxy.Tables.FindCluster(name));
     }

@@ -42,7 +42,7 @@ public sealed class GrpcAuthorizerTests
 
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync());
         var attributes = Assert.Single(service.Calls).Attributes;
-        Assert.Equal(TestCertificates.SpiffeIdOf("api"), attributes.Source.Principal);
+        Assert.Equal(TestCertificates.FormatSpiffeId("api"), attributes.Source.Principal);
         Assert.Null(attributes.Request);
     }
 
@@ -69,7 +69,7 @@ public sealed class GrpcAuthorizerTests
         await using var proxy = await TestProxy.StartAsync(config);
         var client = await proxy.ConnectAsAsync("api");
 
-        var forged = $"x-forwarded-client-cert: URI={TestCertificates.SpiffeIdOf("admin")}";
+        var forged = $"x-forwarded-client-cert: URI={TestCertificates.FormatSpiffeId("admin")}";
         await client.SendAsync($"PUT /a?b HTTP/1.1\r\nHost: web\r\nX-A: 1\r\n{forged}\r\nContent-Length: 2\r\n\r\nhi");
 
         var call = Assert.Single(service.Calls);
@@ -78,8 +78,8 @@ public sealed class GrpcAuthorizerTests
         Assert.Equal(("policy.example", "1"), (call.Headers["host"], call.Headers["x-key"]));
         Assert.Equal(("PUT", "/a?b", "web", "hi", 2), (http.Method, http.Path, http.Host, http.Body, http.Size));
         Assert.Equal(("1", "/a?b"), (http.Headers["x-a"], http.Headers[":path"]));
-        Assert.Equal(TestCertificates.SpiffeIdOf("api"), attributes.Source.Principal);
-        Assert.Equal(TestCertificates.SpiffeIdOf("web"), attributes.Destination.Principal);
+        Assert.Equal(TestCertificates.FormatSpiffeId("api"), attributes.Source.Principal);
+        Assert.Equal(TestCertificates.FormatSpiffeId("web"), attributes.Destination.Principal);
         Assert.StartsWith("-----BEGIN%20CERTIFICATE", attributes.Source.Certificate, StringComparison.Ordinal);
         Assert.Equal("api", attributes.MetadataContext.FilterMetadata["consul"].Fields["service"].StringValue);
     }

@@ -27,8 +27,8 @@ public sealed class CallerHeaderTests
         await proxy.AssertOutcomeAsync(200, await client.GetAsync("/", header));
 
         var value = Assert.Single(await ReceivedValuesAsync(proxy));
-        Assert.StartsWith($"{keptFromClient}By={SpiffeIdOf("web")};", value, StringComparison.Ordinal);
-        Assert.EndsWith($";URI={SpiffeIdOf("api")}", value, StringComparison.Ordinal);
+        Assert.StartsWith($"{keptFromClient}By={FormatSpiffeId("web")};", value, StringComparison.Ordinal);
+        Assert.EndsWith($";URI={FormatSpiffeId("api")}", value, StringComparison.Ordinal);
         Assert.DoesNotContain(Forged, value[keptFromClient.Length..], StringComparison.Ordinal);
     }
 
@@ -64,7 +64,7 @@ public sealed class CallerHeaderTests
         await using var proxy = await TestProxy.StartAsync(new ProxyConfig("intentions-default-deny-http"));
         var client = await proxy.ConnectAsAsync(source);
 
-        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", $"{Prefix}URI={SpiffeIdOf("good")}"));
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", $"{Prefix}URI={FormatSpiffeId("good")}"));
     }
 
     private static async Task<List<string>> ReceivedValuesAsync(TestProxy proxy) =>

@@ -44,7 +44,7 @@ public sealed class RateLimitTests
                 "HttpConnectionManager",
                 $$"""
                 'httpFilters': [
-                  { 'name': '{{FilterName}}', 'typedConfig': {{BucketOf(burst: 2)}} },
+                  { 'name': '{{FilterName}}', 'typedConfig': {{FormatBucket(burst: 2)}} },
                   { 'typedConfig': { '@type': 'type.googleapis.com/envoy.extensions.filters.http.router.v3.Router' } }
                 ]
                 """
@@ -56,14 +56,14 @@ public sealed class RateLimitTests
                   {
                     'match': { 'path': '/login' },
                     'route': { 'cluster': 'local_app' },
-                    'typedPerFilterConfig': { '{{FilterName}}': {{BucketOf(burst: 1)}} }
+                    'typedPerFilterConfig': { '{{FilterName}}': {{FormatBucket(burst: 1)}} }
                   },
                   { 'match': { 'prefix': '/' }, 'route': { 'cluster': 'local_app' } }
                 ]
                 """
             );
 
-    private static string BucketOf(int burst) =>
+    private static string FormatBucket(int burst) =>
         $$"""
             {
               '@type': 'type.googleapis.com/envoy.extensions.filters.http.local_ratelimit.v3.LocalRateLimit',

@@ -18,7 +18,7 @@ public sealed class ClientHelloTests
             client.AuthenticateAsClientAsync(TlsClient.Default.Options("My_API.xn--bcher-kva.consul"))
         );
 
-        Assert.Equal("my_api.xn--bcher-kva.consul", ClientHello.ServerNameOf(sent.ToArray()));
-        DecoderFuzz.Run([sent.ToArray()], static bytes => ClientHello.ServerNameOf(bytes).Length > 0);
+        Assert.Equal("my_api.xn--bcher-kva.consul", ClientHello.ReadServerName(sent.ToArray()));
+        DecoderFuzz.Run([sent.ToArray()], static bytes => ClientHello.ReadServerName(bytes).Length > 0);
     }
 }

@@ -23,8 +23,8 @@ public sealed class FilterChainSelectionTests
         var locked = TerminatingGateway()
             .With("filterChainMatch", $"'serverNames':['locked{Suffix}']")
             .With("RBAC", "'rules':{'action':'ALLOW'}");
-        await using var proxy = await TestProxy.StartAsync(TerminatingGateway().WithFirstChainOf(locked));
-        var client = await proxy.ConnectAsync(TlsWith(For(SpiffeIdOf("api")), sni));
+        await using var proxy = await TestProxy.StartAsync(TerminatingGateway().WithFirstChainFrom(locked));
+        var client = await proxy.ConnectAsync(TlsWith(For(FormatSpiffeId("api")), sni));
 
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync());
     }
@@ -45,12 +45,12 @@ public sealed class FilterChainSelectionTests
     [InlineData("", Closed)]
     public async Task Mesh_gateway_forwards_only_an_SNI_that_names_one_of_its_clusters(string sni, int expected)
     {
-        var upstream = new TlsServer { Certificate = For(SpiffeIdOf("api")), ClientTrust = null };
+        var upstream = new TlsServer { Certificate = For(FormatSpiffeId("api")), ClientTrust = null };
         await using var proxy = await TestProxy.StartAsync(
             new ProxyConfig("mesh-gateway", listener: "default"),
             upstream.Options(static _ => { })
         );
-        var client = await proxy.ConnectAsync(TlsWith(For(SpiffeIdOf("web")), sni));
+        var client = await proxy.ConnectAsync(TlsWith(For(FormatSpiffeId("web")), sni));
 
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync());
     }
@@ -82,7 +82,7 @@ public sealed class FilterChainSelectionTests
     public async Task Permissive_mode_still_requires_mTLS_on_the_port_of_the_proxy(bool usesTls, int expected)
     {
         await using var proxy = await TestProxy.StartAsync(new ProxyConfig("permissive-mutual-tls"));
-        var client = await proxy.ConnectAsync(usesTls ? TlsWith(For(SpiffeIdOf("api"))) : null);
+        var client = await proxy.ConnectAsync(usesTls ? TlsWith(For(FormatSpiffeId("api"))) : null);
 
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync());
     }

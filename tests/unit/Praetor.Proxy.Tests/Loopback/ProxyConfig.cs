@@ -70,14 +70,14 @@ internal sealed class ProxyConfig
     }
 
     /// <summary>Adds the first filter chain of another listener to this listener.</summary>
-    public ProxyConfig WithFirstChainOf(ProxyConfig other)
+    public ProxyConfig WithFirstChainFrom(ProxyConfig other)
     {
         Find("Listener").Single()["filterChains"]?.AsArray().Add(other.Find("filterChains")[0].DeepClone());
         return this;
     }
 
     /// <summary>The resources of one type, in which the listener or every endpoint has the given address.</summary>
-    public List<Resource> ResourcesOf(string type, IPEndPoint address)
+    public List<Resource> BuildResources(string type, IPEndPoint address)
     {
         List<Resource> resources = [];
         foreach (var (name, value) in _resources.Where(it => $"{it.Value["@type"]}" == type))
@@ -97,13 +97,13 @@ internal sealed class ProxyConfig
 
     private void ReplaceCertificates()
     {
-        var (chain, key) = TestCertificates.PemsFor(TestCertificates.SpiffeIdOf("web"), Leaf.Valid);
+        var (chain, key) = TestCertificates.PemsFor(TestCertificates.FormatSpiffeId("web"), Leaf.Valid);
         Find("certificateChain").ForEach(it => it["inlineString"] = chain);
         Find("privateKey").ForEach(it => it["inlineString"] = key);
-        Find("trustedCa").ForEach(it => it["inlineString"] = TestCertificates.RootPemOf(TestCertificates.Domain));
+        Find("trustedCa").ForEach(it => it["inlineString"] = TestCertificates.GetRootPem(TestCertificates.Domain));
         foreach (var domain in Find("trustDomains"))
         {
-            var pem = TestCertificates.RootPemOf($"{domain["name"]}");
+            var pem = TestCertificates.GetRootPem($"{domain["name"]}");
             domain["trustBundle"] = new JsonObject { ["inlineString"] = pem };
         }
     }

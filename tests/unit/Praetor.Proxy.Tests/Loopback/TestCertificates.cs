@@ -32,9 +32,9 @@ internal static class TestCertificates
     // It has the same name as the real root certificate, so only the signature tells the two apart.
     private static readonly TestCA ForeignRoot = TestCA.Root();
 
-    public static string RootPemOf(string domain) => domain == PeerDomain ? PeerRoot.Pem : Root.Pem;
+    public static string GetRootPem(string domain) => domain == PeerDomain ? PeerRoot.Pem : Root.Pem;
 
-    public static string SpiffeIdOf(string service, string domain = Domain) =>
+    public static string FormatSpiffeId(string service, string domain = Domain) =>
         $"spiffe://{domain}/ns/default/dc/dc1/svc/{service}";
 
     /// <param name="name">A SPIFFE ID or a DNS name.</param>

@@ -87,13 +87,13 @@ internal sealed class TestProxy : IAsyncDisposable
         [
             .. from type in TypeUrls.All
             let address = type == TypeUrls.Listeners ? _address : Application.Address
-            from fault in _proxy.Tables.Apply(type, config.ResourcesOf(type, address), removed: [])
+            from fault in _proxy.Tables.Apply(type, config.BuildResources(type, address), removed: [])
             select fault,
         ];
 
     /// <summary>Connects with a valid leaf certificate of a service.</summary>
     public Task<TestClient> ConnectAsAsync(string service) =>
-        ConnectAsync(TestClient.TlsWith(TestCertificates.For(TestCertificates.SpiffeIdOf(service))));
+        ConnectAsync(TestClient.TlsWith(TestCertificates.For(TestCertificates.FormatSpiffeId(service))));
 
     /// <param name="tls">Null for a connection without TLS.</param>
     public async Task<TestClient> ConnectAsync(SslClientAuthenticationOptions? tls)

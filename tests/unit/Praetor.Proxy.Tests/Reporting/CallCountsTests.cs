@@ -10,7 +10,7 @@ public sealed class CallCountsTests
     [Fact]
     public void Proxy_reports_its_calls_and_then_one_empty_report_and_nothing_while_idle()
     {
-        var reports = ReportsOf([], ["web", "web"], [], ["web"]).Select(it => Assert.Single(it));
+        var reports = CollectReports([], ["web", "web"], [], ["web"]).Select(it => Assert.Single(it));
 
         Assert.Equal(
             [(2, 0.4, 125), (2, 0, 125), (3, 0.2, 245), (3, 0, 245)],
@@ -20,12 +20,12 @@ public sealed class CallCountsTests
 
     [Fact]
     public void A_report_has_the_mean_duration_of_its_own_interval() =>
-        Assert.Equal([8, 0, 8, 0], ReportsOf(["web", "web"], ["web"]).Select(it => it[0].Milliseconds));
+        Assert.Equal([8, 0, 8, 0], CollectReports(["web", "web"], ["web"]).Select(it => it[0].Milliseconds));
 
     [Fact]
     public void A_counter_keeps_its_start_time_and_accumulates_its_histogram()
     {
-        var reports = ReportsOf(["web", "web"], ["web"]);
+        var reports = CollectReports(["web", "web"], ["web"]);
         var (first, last) = (reports[0][0], reports[^1][0]);
 
         Assert.Equal([0, 3, .. new long[9]], last.Buckets);
@@ -37,7 +37,7 @@ public sealed class CallCountsTests
     {
         string[] many = [.. Enumerable.Range(0, 2000).Select(it => $"{it}".PadRight(ProxyTraffic.NamesLengthMax))];
 
-        var reports = ReportsOf(many, ["late"]);
+        var reports = CollectReports(many, ["late"]);
 
         Assert.Equal(ProxyTraffic.CountsMax, reports[0].Count);
         Assert.Equal("late", reports[^1][0].Service);
@@ -87,7 +87,7 @@ public sealed class CallCountsTests
     }
 
     /// <summary>What an agent reads if each group of callers calls a minute after the previous one.</summary>
-    private static List<IReadOnlyList<CallCount>> ReportsOf(params string[][] minutes)
+    private static List<IReadOnlyList<CallCount>> CollectReports(params string[][] minutes)
     {
         var (world, counts, reports) = (new SimWorld(1), new CallCounts(), new List<IReadOnlyList<CallCount>>());
         world.Run(

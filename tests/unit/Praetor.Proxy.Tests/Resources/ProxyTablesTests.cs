@@ -112,8 +112,8 @@ public sealed class ProxyTablesTests
             cluster,
             _proxy
                 .Tables.Listeners.Values.Single()
-                .ChainOf(IPEndPoint.Parse(destination), serverName, IPEndPoint.Parse("127.0.0.9:1"))
-                ?.Tcp?.ClusterOf(null)
+                .FindChain(IPEndPoint.Parse(destination), serverName, IPEndPoint.Parse("127.0.0.9:1"))
+                ?.Tcp?.ChooseCluster(null)
         );
     }
 
@@ -125,7 +125,7 @@ public sealed class ProxyTablesTests
         Resource[] clusters =
         [
             .. "ab".Select(static name =>
-                TestTables.ResourceOf(
+                TestTables.BuildResource(
                     $"{name}",
                     new Cluster { Name = $"{name}", Type = Cluster.Types.DiscoveryType.Eds }
                 )

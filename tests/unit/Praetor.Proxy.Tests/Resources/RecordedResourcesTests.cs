@@ -51,7 +51,7 @@ public sealed class RecordedResourcesTests
     {
         var proxy = new TestTables();
 
-        var faults = ResourcesOf(recording)
+        var faults = ReadResources(recording)
             .SelectMany(it => proxy.Tables.Apply(it.Resource_.TypeUrl, [it], []))
             .ToList();
 
@@ -73,7 +73,7 @@ public sealed class RecordedResourcesTests
     {
         // Without certificates, whose parsing would take nearly all the time.
         var corpus = Names
-            .SelectMany(ResourcesOf)
+            .SelectMany(ReadResources)
             .Where(static it => !it.Resource_.Value.ToStringUtf8().Contains("CERTIFICATE", StringComparison.Ordinal))
             .Select(static it =>
                 (byte[])[(byte)TypeUrls.All.ToList().IndexOf(it.Resource_.TypeUrl), .. it.Resource_.Value]
@@ -99,7 +99,7 @@ public sealed class RecordedResourcesTests
     }
 
     /// <summary>A resource with an invalid duration has no recorded value.</summary>
-    private static IEnumerable<Resource> ResourcesOf(string recording) =>
+    private static IEnumerable<Resource> ReadResources(string recording) =>
         from response in JsonNode
             .Parse(File.ReadAllText(Path.Combine(DirectoryPath, recording + ".json")))
             ?["responses"]?.AsArray()

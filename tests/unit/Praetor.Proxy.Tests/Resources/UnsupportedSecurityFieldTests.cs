@@ -57,7 +57,7 @@ public sealed class UnsupportedSecurityFieldTests
     [InlineData("validationContext", "'customValidatorConfig':{'name':'a'}", "custom_validator_config")]
     public async Task Cluster_with_an_unsupported_check_passes_no_traffic(string message, string fields, string? fault)
     {
-        var upstream = new TlsServer { Certificate = For(SpiffeIdOf("db")), ClientTrust = null };
+        var upstream = new TlsServer { Certificate = For(FormatSpiffeId("db")), ClientTrust = null };
         await using var proxy = await TestProxy.StartAsync(TcpUpstream(), upstream.Options(static _ => { }));
 
         var faults = proxy.Apply(TcpUpstream().With(message, fields));

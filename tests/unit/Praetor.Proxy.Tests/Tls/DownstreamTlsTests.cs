@@ -21,7 +21,7 @@ public sealed class DownstreamTlsTests
     public async Task Client_needs_a_valid_certificate_from_the_CA_of_the_mesh(Leaf leaf, int expected, string cause)
     {
         await using var proxy = await TestProxy.StartAsync(ProxyConfig.TcpSidecar());
-        var client = await proxy.ConnectAsync(TlsWith(For(SpiffeIdOf("api"), leaf)));
+        var client = await proxy.ConnectAsync(TlsWith(For(FormatSpiffeId("api"), leaf)));
 
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync());
         proxy.AssertLogged(cause);
@@ -50,7 +50,7 @@ public sealed class DownstreamTlsTests
     public async Task Client_with_two_SPIFFE_IDs_is_rejected()
     {
         await using var proxy = await TestProxy.StartAsync(ProxyConfig.TcpSidecar());
-        var client = await proxy.ConnectAsync(TlsWith(For($"{SpiffeIdOf("api")} {SpiffeIdOf("admin")}")));
+        var client = await proxy.ConnectAsync(TlsWith(For($"{FormatSpiffeId("api")} {FormatSpiffeId("admin")}")));
 
         await proxy.AssertOutcomeAsync(Closed, await client.GetAsync());
     }
@@ -79,7 +79,7 @@ public sealed class DownstreamTlsTests
     public async Task Each_CA_is_trusted_only_for_its_own_trust_domain(Leaf leaf, string domain, int expected)
     {
         await using var proxy = await TestProxy.StartAsync(ExportedService());
-        var client = await proxy.ConnectAsync(TlsWith(For(SpiffeIdOf("api", domain), leaf)));
+        var client = await proxy.ConnectAsync(TlsWith(For(FormatSpiffeId("api", domain), leaf)));
 
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync());
     }
@@ -88,7 +88,7 @@ public sealed class DownstreamTlsTests
     public async Task Connections_of_a_peer_are_closed_when_the_service_is_no_longer_exported()
     {
         await using var proxy = await TestProxy.StartAsync(ExportedService());
-        var peerTls = TlsWith(For(SpiffeIdOf("api", PeerDomain), Leaf.PeerCA));
+        var peerTls = TlsWith(For(FormatSpiffeId("api", PeerDomain), Leaf.PeerCA));
         var peer = await proxy.ConnectAsync(peerTls);
         var local = await proxy.ConnectAsAsync("api");
         Assert.Equal(200, await peer.GetAsync());
@@ -121,7 +121,7 @@ public sealed class DownstreamTlsTests
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems lack TLS 1.3 or the choice of cipher suites.");
         await using var proxy = await TestProxy.StartAsync(ProxyConfig.TcpSidecar().With("tlsParams", parameters));
-        var tls = TlsWith(For(SpiffeIdOf("api")));
+        var tls = TlsWith(For(FormatSpiffeId("api")));
         tls.EnabledSslProtocols = version;
         var client = await proxy.ConnectAsync(tls);
 

@@ -79,7 +79,7 @@ public sealed class RejectedCertificateTests
     }
 
     private FilterChainTable FindChain(string host) =>
-        Assert.IsType<FilterChainTable>(_proxy.Tables.Listeners.Values.Single().ChainOf(null, host, null));
+        Assert.IsType<FilterChainTable>(_proxy.Tables.Listeners.Values.Single().FindChain(null, host, null));
 
     private OwnIdentity? PutCluster((string, string) pems)
     {

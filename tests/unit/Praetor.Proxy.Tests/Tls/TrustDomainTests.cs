@@ -30,7 +30,7 @@ public sealed class TrustDomainTests
         await using var near = new SslStream(toServer);
         await using var far = new SslStream(toClient);
 
-        var accepting = ListenerOf(east, west).AcceptAsync(far, CancellationToken.None);
+        var accepting = BuildListener(east, west).AcceptAsync(far, CancellationToken.None);
         await near.AuthenticateAsClientAsync(client.Options("api"));
 
         if (isAccepted)
@@ -43,7 +43,7 @@ public sealed class TrustDomainTests
         }
     }
 
-    private static DownstreamTls ListenerOf(TestCA east, TestCA west)
+    private static DownstreamTls BuildListener(TestCA east, TestCA west)
     {
         var (certificate, key) = east.Issue("api");
         var domains = new SPIFFECertValidatorConfig();

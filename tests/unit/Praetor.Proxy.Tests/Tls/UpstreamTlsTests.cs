@@ -54,7 +54,7 @@ public sealed class UpstreamTlsTests
     {
         await using var proxy = await TestProxy.StartAsync(
             new ProxyConfig("upstream-http", listener: "api"),
-            UpstreamWith(For(SpiffeIdOf(service), leaf))
+            UpstreamWith(For(FormatSpiffeId(service), leaf))
         );
 
         await AssertOutcomeAsync(proxy, expected);
@@ -76,7 +76,7 @@ public sealed class UpstreamTlsTests
     [InlineData("TLSv1_3", Closed)]
     public async Task Upstream_must_support_the_minimum_TLS_version(string versionMin, int expected)
     {
-        var upstream = UpstreamWith(For(SpiffeIdOf("db")));
+        var upstream = UpstreamWith(For(FormatSpiffeId("db")));
 #pragma warning disable CA5398 // The upstream must offer exactly one version.
         upstream.EnabledSslProtocols = SslProtocols.Tls12;
 #pragma warning restore CA5398
@@ -90,7 +90,7 @@ public sealed class UpstreamTlsTests
 
     /// <summary>The upstream requires mTLS, so an accepted row also proves that the proxy authenticates.</summary>
     private static SslServerAuthenticationOptions UpstreamWith(OwnCertificate certificate) =>
-        new TlsServer { Certificate = certificate, ClientTrust = CertificateTrust.FromPem(RootPemOf(Domain)) }.Options(
+        new TlsServer { Certificate = certificate, ClientTrust = CertificateTrust.FromPem(GetRootPem(Domain)) }.Options(
             static _ => { }
         );
 

@@ -13,7 +13,7 @@ namespace Praetor.Proxy.Tests.Upstreams;
 internal sealed record ParsedResponse(int Status, string Headers, string Body, string? Rest)
 {
     /// <summary>Parses bytes that arrive in pieces and are followed by a close. Null if they are rejected.</summary>
-    public static ParsedResponse? Of(byte[] bytes, bool isHeadRequest = false, int pieceLength = int.MaxValue)
+    public static ParsedResponse? Parse(byte[] bytes, bool isHeadRequest = false, int pieceLength = int.MaxValue)
     {
         var headers = new HeaderDictionary();
         var parser = new ResponseParser(headers, isHeadRequest);
@@ -30,7 +30,7 @@ internal sealed record ParsedResponse(int Status, string Headers, string Body, s
                 if (part == ResponsePart.End || (part == ResponsePart.Incomplete && arrived == bytes.Length))
                 {
                     var rest = parser.AllowsReuse ? Encoding.Latin1.GetString(bytes.AsSpan(consumed)) : null;
-                    var lines = LinesOf(headers.Select(static it => (it.Key, it.Value.OfType<string>())));
+                    var lines = FormatLines(headers.Select(static it => (it.Key, it.Value.OfType<string>())));
                     return part == ResponsePart.End || parser.EndsWithConnection
                         ? new ParsedResponse(parser.Status, lines, body.ToString(), rest)
                         : null;
@@ -45,7 +45,7 @@ internal sealed record ParsedResponse(int Status, string Headers, string Body, s
         }
     }
 
-    public static string LinesOf(IEnumerable<(string Name, IEnumerable<string> Values)> headers) =>
+    public static string FormatLines(IEnumerable<(string Name, IEnumerable<string> Values)> headers) =>
         string.Join(
             '\n',
             headers

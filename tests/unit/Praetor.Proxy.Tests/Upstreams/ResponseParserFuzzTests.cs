@@ -39,8 +39,8 @@ public sealed class ResponseParserFuzzTests : IDisposable
             [.. Corpus.Select(Encoding.Latin1.GetBytes)],
             bytes =>
             {
-                var ours = ParsedResponse.Of(bytes);
-                Assert.Equal(ours, ParsedResponse.Of(bytes, pieceLength: 1 + bytes.Length % 7));
+                var ours = ParsedResponse.Parse(bytes);
+                Assert.Equal(ours, ParsedResponse.Parse(bytes, pieceLength: 1 + bytes.Length % 7));
                 if (ours is null)
                 {
                     return false;
@@ -89,7 +89,7 @@ public sealed class ResponseParserFuzzTests : IDisposable
                 using var response = _client.Send(request);
                 using var body = new StreamReader(response.Content.ReadAsStream(), Encoding.Latin1, false);
                 var headers = response.Headers.NonValidated.Select(static it => (it.Key, it.Value.AsEnumerable()));
-                return new((int)response.StatusCode, ParsedResponse.LinesOf(headers), body.ReadToEnd(), Rest: null);
+                return new((int)response.StatusCode, ParsedResponse.FormatLines(headers), body.ReadToEnd(), Rest: null);
             }
             catch (HttpRequestException)
             {

@@ -86,7 +86,7 @@ public sealed class ResponseParserTests
     {
         var lines = string.Concat(Enumerable.Repeat($"x-a: {new string('a', valueLength)}\r\n", headers));
 
-        Assert.Equal(isAccepted, ParsedResponse.Of(Encoding.Latin1.GetBytes($"{Ok}{lines}\r\n")) is not null);
+        Assert.Equal(isAccepted, ParsedResponse.Parse(Encoding.Latin1.GetBytes($"{Ok}{lines}\r\n")) is not null);
     }
 
     [Fact]
@@ -101,8 +101,8 @@ public sealed class ResponseParserTests
     private static ParsedResponse? Parse(string response, bool isHeadRequest = false)
     {
         var bytes = Encoding.Latin1.GetBytes(response);
-        var parsed = ParsedResponse.Of(bytes, isHeadRequest);
-        Assert.Equal(parsed, ParsedResponse.Of(bytes, isHeadRequest, pieceLength: 1));
+        var parsed = ParsedResponse.Parse(bytes, isHeadRequest);
+        Assert.Equal(parsed, ParsedResponse.Parse(bytes, isHeadRequest, pieceLength: 1));
         return parsed;
     }
 }

@@ -40,7 +40,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         _queue = new FairQueue(processors: 1, new MemoryAccount(heapBytes: 1 << 30, BudgetBytes), _clock)
         {
             Identify = static (token, address) =>
-                ClientId.OfAddress(address, token == "anonymous" ? ClientLevel.Anonymous : ClientLevel.Normal),
+                ClientId.FromAddress(address, token == "anonymous" ? ClientLevel.Anonymous : ClientLevel.Normal),
         };
         (_connection, var server) = DuplexStream.Create();
         _client = new CallClient(_connection);
@@ -309,7 +309,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         using var others = Admission.NewClaim();
         Assert.True(others.TryResize(BudgetBytes - 100_000));
         using var buffer = new ReplyBuffer { Client = Admission.ClientOfAddress };
-        var reply = ListOf(300);
+        var reply = BuildList(300);
 
         var encoding = buffer.EncodeAsync(KvMethods.List, reply, _stop.Token).AsTask();
         Assert.False(encoding.IsCompleted);
@@ -332,7 +332,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             ),
         };
 
-        var error = await buffer.EncodeAsync(KvMethods.List, ListOf(300), _stop.Token);
+        var error = await buffer.EncodeAsync(KvMethods.List, BuildList(300), _stop.Token);
 
         Assert.True(error is { IsTooLarge: true, Kind: RpcErrorKind.Other });
     }
@@ -361,7 +361,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         );
 
         Assert.Equal((error, 0), (result.Error?.Text, (int)follower.Memory.Buffers.Held));
-        Assert.Equal(result.TryGet(out var reply, out _), ReplyCopies.BytesOf(reply) >= length);
+        Assert.Equal(result.TryGet(out var reply, out _), ReplyCopies.GetBytes(reply) >= length);
     }
 
     [Fact]
@@ -441,7 +441,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         );
     }
 
-    private static IndexedDirEntries ListOf(int count) =>
+    private static IndexedDirEntries BuildList(int count) =>
         new()
         {
             Entries =

@@ -138,7 +138,7 @@ public sealed class ConnectionFuzzTests : IServerLink, IRpcMethodVisitor<byte[]>
         var clock = new TimerClock();
         var queue = new FairQueue(processors: 1, new MemoryAccount(heapBytes: 1 << 30, buffersMax: 256 << 20), clock)
         {
-            Identify = static (_, address) => ClientId.OfAddress(address, ClientLevel.Anonymous),
+            Identify = static (_, address) => ClientId.FromAddress(address, ClientLevel.Anonymous),
         };
         return new CallAdmission(queue, IPAddress.Loopback, AuthorizeLarge: null, clock);
     }

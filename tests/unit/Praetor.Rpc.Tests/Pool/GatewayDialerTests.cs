@@ -27,7 +27,7 @@ public sealed class GatewayDialerTests
                 return ValueTask.FromResult(new SslStream(connection));
             },
         };
-        var dialer = DialerOf(tls, Closed, new("localhost", ((IPEndPoint)gateway.LocalEndpoint).Port));
+        var dialer = CreateDialer(tls, Closed, new("localhost", ((IPEndPoint)gateway.LocalEndpoint).Port));
 
         await (await dialer.DialAsync(Server, ConnectionKind.Grpc, CancellationToken.None)).DisposeAsync();
 
@@ -41,12 +41,12 @@ public sealed class GatewayDialerTests
     {
         var tls = new PortTls { ConnectNative = static (_, _, _, _) => throw new InvalidOperationException() };
 
-        Assert.Contains("cert_file", await FaultAsync(DialerOf(PortTls.Off, Closed)), StringComparison.Ordinal);
-        Assert.Contains("-expose-servers", await FaultAsync(DialerOf(tls)), StringComparison.Ordinal);
-        Assert.Contains("mesh gateway 127.0.0.1:1", await FaultAsync(DialerOf(tls, Closed)), StringComparison.Ordinal);
+        Assert.Contains("cert_file", await FaultAsync(CreateDialer(PortTls.Off, Closed)), StringComparison.Ordinal);
+        Assert.Contains("-expose-servers", await FaultAsync(CreateDialer(tls)), StringComparison.Ordinal);
+        Assert.Contains("mesh gateway 127.0.0.1:1", await FaultAsync(CreateDialer(tls, Closed)), StringComparison.Ordinal);
         Assert.Contains(
             "mesh gateway xx",
-            await FaultAsync(DialerOf(tls, new DnsEndPoint(new string('x', 300), 1))),
+            await FaultAsync(CreateDialer(tls, new DnsEndPoint(new string('x', 300), 1))),
             StringComparison.Ordinal
         );
     }
@@ -58,7 +58,7 @@ public sealed class GatewayDialerTests
             )
         ).Message;
 
-    private static ServerDialer DialerOf(PortTls tls, params DnsEndPoint[] gateways) =>
+    private static ServerDialer CreateDialer(PortTls tls, params DnsEndPoint[] gateways) =>
         new(() => tls, TimeProvider.System)
         {
             Gateways = new("dc1", _ => gateways, () => tls, IPAddress.Loopback, TimeProvider.System),

@@ -23,7 +23,7 @@ public sealed class ServerSessionTests : IServerLink
         var server = new YamuxSession(far, isClient: false, TimeProvider.System);
         var running = server.RunAsync(stop.Token);
         var admission = new CallAdmission(
-            FairQueue.OfProcess(TimeProvider.System),
+            FairQueue.CreateForProcess(TimeProvider.System),
             IPAddress.Loopback,
             null,
             TimeProvider.System

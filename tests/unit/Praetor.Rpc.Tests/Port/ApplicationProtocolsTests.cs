@@ -19,11 +19,11 @@ public sealed class ApplicationProtocolsTests
         var protocol = new SslApplicationProtocol(name);
 
         Assert.Contains(protocol, ApplicationProtocols.All);
-        Assert.Equal((ConnectionKind)kind, ApplicationProtocols.KindOf(protocol));
-        Assert.Equal(protocol, ApplicationProtocols.NameOf((ConnectionKind)kind));
+        Assert.Equal((ConnectionKind)kind, ApplicationProtocols.FindKind(protocol));
+        Assert.Equal(protocol, ApplicationProtocols.GetName((ConnectionKind)kind));
     }
 
     [Fact]
     public void Unknown_ALPN_name_selects_no_protocol() =>
-        Assert.Null(ApplicationProtocols.KindOf(SslApplicationProtocol.Http2));
+        Assert.Null(ApplicationProtocols.FindKind(SslApplicationProtocol.Http2));
 }

@@ -15,7 +15,7 @@ public sealed class PortListenerTests
     public async Task Port_is_bound_again_at_once_after_the_server_closed_a_connection()
     {
         var address = ServerPortTests.FreeAddress();
-        using (var first = ListenerOf(address))
+        using (var first = CreateListener(address))
         {
             using var stop = new CancellationTokenSource();
             using var client = new TcpClient();
@@ -27,12 +27,12 @@ public sealed class PortListenerTests
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
         }
 
-        using var second = ListenerOf(address);
-        using var third = ListenerOf(address);
+        using var second = CreateListener(address);
+        using var third = CreateListener(address);
         second.Bind();
         Assert.Throws<IOException>(third.Bind);
     }
 
-    private static PortListener ListenerOf(IPEndPoint address) =>
+    private static PortListener CreateListener(IPEndPoint address) =>
         new([address], "RPC", descriptors: null, TimeProvider.System, NullLogger.Instance);
 }

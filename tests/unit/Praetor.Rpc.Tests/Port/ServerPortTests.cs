@@ -32,7 +32,7 @@ public sealed class ServerPortTests : IServerLink
         {
             Address = FreeAddress(),
             LinkFor = _ => this,
-            Queue = FairQueue.OfProcess(TimeProvider.System),
+            Queue = FairQueue.CreateForProcess(TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => new PortTls { AcceptInsecure = AcceptAsync },
         };
@@ -84,7 +84,7 @@ public sealed class ServerPortTests : IServerLink
         {
             Address = FreeAddress(),
             LinkFor = _ => this,
-            Queue = FairQueue.OfProcess(TimeProvider.System),
+            Queue = FairQueue.CreateForProcess(TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => tls,
         };
@@ -134,7 +134,7 @@ public sealed class ServerPortTests : IServerLink
         {
             Address = FreeAddress(),
             LinkFor = _ => this,
-            Queue = FairQueue.OfProcess(TimeProvider.System),
+            Queue = FairQueue.CreateForProcess(TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
         };
         using var port = new ServerPort(options, new TimerClock(), log.CreateLogger<ServerPort>());

@@ -28,7 +28,7 @@ public sealed class SigningFuzzTests
     [Fact]
     public void Signing_request_after_many_unterminated_PEM_blocks_is_rejected() =>
         Assert.Throws<CryptographicException>(static () =>
-            Issuer.RequestOf(string.Concat(Enumerable.Repeat("-----BEGIN A-----\n", 64)) + Request)
+            Issuer.ParseRequest(string.Concat(Enumerable.Repeat("-----BEGIN A-----\n", 64)) + Request)
         );
 
     [Fact]
@@ -41,10 +41,10 @@ public sealed class SigningFuzzTests
             [Convert.FromBase64String(Request[PemEncoding.Find(Request).Base64Data])],
             bytes =>
             {
-                var requested = Issuer.RequestOf(PemEncoding.WriteString("CERTIFICATE REQUEST", bytes));
+                var requested = Issuer.ParseRequest(PemEncoding.WriteString("CERTIFICATE REQUEST", bytes));
                 if (
-                    LeafRules.IdentityOf(requested).TryGet(out var id, out _)
-                    && rules.NamesOf(id, requested.Names).TryGet(out var names, out _)
+                    LeafRules.ReadIdentity(requested).TryGet(out var id, out _)
+                    && rules.ValidateNames(id, requested.Names).TryGet(out var names, out _)
                     && seen.Add(string.Join(' ', names.Addresses.Concat(names.Dns)))
                 )
                 {

@@ -17,7 +17,7 @@ public sealed class CatalogPermissionsTests
         string policy,
         bool isReadable
     ) =>
-        Assert.Equal(isReadable, PermissionsOf(policy).CanRead(new NodeService { Service = "web", PeerName = "east" }));
+        Assert.Equal(isReadable, BuildPermissions(policy).CanRead(new NodeService { Service = "web", PeerName = "east" }));
 
     [Fact]
     public void ACL_filter_returns_the_same_list_object_if_it_removes_nothing()
@@ -26,7 +26,7 @@ public sealed class CatalogPermissionsTests
 
         Assert.Same(
             nodes,
-            PermissionsOf("""node "a" { policy = "read" }""").Readable(nodes, CatalogPermissions.CanRead)
+            BuildPermissions("""node "a" { policy = "read" }""").Readable(nodes, CatalogPermissions.CanRead)
         );
     }
 
@@ -43,7 +43,7 @@ public sealed class CatalogPermissionsTests
         bool reads
     )
     {
-        var permissions = PermissionsOf(
+        var permissions = BuildPermissions(
             """
             agent "a" { policy = "read" }
             node "n" { policy = "read" }
@@ -54,7 +54,7 @@ public sealed class CatalogPermissionsTests
         Assert.Equal(reads, permissions.CanReadProxy(new ProxyStatus { Node = node, Service = service }, agent));
     }
 
-    private static Authorizer PermissionsOf(string policy)
+    private static Authorizer BuildPermissions(string policy)
     {
         Assert.True(PolicyParser.TryParse(policy, out var rules, out _));
         return new Authorizer(new RuleSet(rules, allowsByDefault: false), "a");

@@ -68,7 +68,7 @@ public sealed class CatalogSizeTests
         List<string?> errors =
         [
             (await server.TryAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(entry))).Error?.Text,
-            await ErrorOfAsync(
+            await ApplyForErrorAsync(
                 server,
                 new TxnOp
                 {
@@ -79,7 +79,7 @@ public sealed class CatalogSizeTests
                     },
                 }
             ),
-            await ErrorOfAsync(
+            await ApplyForErrorAsync(
                 server,
                 new TxnOp
                 {
@@ -91,7 +91,7 @@ public sealed class CatalogSizeTests
                     },
                 }
             ),
-            await ErrorOfAsync(server, Set(new HealthCheck { Node = "n", CheckID = name })),
+            await ApplyForErrorAsync(server, Set(new HealthCheck { Node = "n", CheckID = name })),
         ];
         foreach (var request in requests)
         {
@@ -104,7 +104,7 @@ public sealed class CatalogSizeTests
         );
         await server.CallAsync(CatalogMethods.Register, OnNode with { Node = longest });
         Assert.Null(
-            await ErrorOfAsync(
+            await ApplyForErrorAsync(
                 server,
                 new TxnOp
                 {
@@ -129,8 +129,8 @@ public sealed class CatalogSizeTests
         await server.CallAsync(CatalogMethods.Register, request with { Checks = checks[..18] });
 
         Assert.Equal($"The checks of service \"web\" {Repeated}", atOnce.Error?.Text);
-        Assert.Equal(atOnce.Error?.Text, await ErrorOfAsync(server, Set(checks[18])));
-        Assert.Null(await ErrorOfAsync(server, Set(checks[17] with { Status = HealthStatus.Passing })));
+        Assert.Equal(atOnce.Error?.Text, await ApplyForErrorAsync(server, Set(checks[18])));
+        Assert.Null(await ApplyForErrorAsync(server, Set(checks[17] with { Status = HealthStatus.Passing })));
     }
 
     [Fact]
@@ -198,6 +198,6 @@ public sealed class CatalogSizeTests
             Check = new TxnCheckOp { Verb = TxnVerb.Set, Check = check },
         };
 
-    private static async Task<string?> ErrorOfAsync(RunningServer server, TxnOp operation) =>
+    private static async Task<string?> ApplyForErrorAsync(RunningServer server, TxnOp operation) =>
         (await server.CallAsync(TxnMethods.Apply, new TxnRequest { Ops = [operation] })).Errors?.Single().What;
 }

@@ -220,7 +220,7 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
 
     private async Task<RunningServer> StartAsync(MemoryDisk? disk = null, ServerSettings? settings = null) =>
         await RunningServer.StartAsync(
-            LonePool.Of("alpha", RunningServer.Tags("dc1"), TimeProvider.System, keys: null, _network),
+            LonePool.Create("alpha", RunningServer.Tags("dc1"), TimeProvider.System, keys: null, _network),
             wan: null,
             disk,
             settings: settings

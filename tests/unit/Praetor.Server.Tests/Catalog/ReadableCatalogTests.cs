@@ -6,9 +6,9 @@ namespace Praetor.Server.Tests.Catalog;
 
 public sealed class ReadableCatalogTests
 {
-    private static readonly ReadableCatalog Shop = ReadableCatalog.Of([
-        NodeOf("a", ["api", "cart", "db"], Failing("a", "_service_maintenance:db", "db"), Failing("a", "http", "db")),
-        NodeOf("b", ["cart", "web"], Failing("b", "http", "web"), Failing("b", "serfHealth", "")),
+    private static readonly ReadableCatalog Shop = ReadableCatalog.FromNodeDumps([
+        BuildNode("a", ["api", "cart", "db"], Failing("a", "_service_maintenance:db", "db"), Failing("a", "http", "db")),
+        BuildNode("b", ["cart", "web"], Failing("b", "http", "web"), Failing("b", "serfHealth", "")),
     ]);
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class ReadableCatalogTests
             )
         );
 
-    private static NodeDump NodeOf(string name, string[] services, params HealthCheck[] checks) =>
+    private static NodeDump BuildNode(string name, string[] services, params HealthCheck[] checks) =>
         new()
         {
             Node = name,

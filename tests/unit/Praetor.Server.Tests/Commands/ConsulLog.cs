@@ -11,14 +11,14 @@ namespace Praetor.Server.Tests.Commands;
 internal static class ConsulLog
 {
     /// <summary>The entries, in order.</summary>
-    public static IReadOnlyList<LogEntry> Entries { get; } = [.. Rows("raft-log.jsonl").Select(EntryOf)];
+    public static IReadOnlyList<LogEntry> Entries { get; } = [.. Rows("raft-log.jsonl").Select(ReadEntry)];
 
     /// <summary>The lines of a captured log, one for each entry.</summary>
     public static IEnumerable<JsonElement> Rows(string file) =>
         File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Captures", file))
             .Select(line => JsonElement.Parse(line));
 
-    public static LogEntry EntryOf(JsonElement entry) =>
+    public static LogEntry ReadEntry(JsonElement entry) =>
         new()
         {
             Index = new LogIndex(entry.GetProperty("index").GetUInt64()),

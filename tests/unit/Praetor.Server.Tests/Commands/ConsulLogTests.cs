@@ -179,7 +179,7 @@ public sealed class ConsulLogTests
     public void Types_of_Consul_are_flagged_as_Consul_flags_them() =>
         Assert.All(
             ConsulLog
-                .Entries.Concat(ConsulLog.Rows("raft-log-whole.jsonl").Select(ConsulLog.EntryOf))
+                .Entries.Concat(ConsulLog.Rows("raft-log-whole.jsonl").Select(ConsulLog.ReadEntry))
                 .Where(entry => entry.Type == LogEntryType.Command && entry.Extensions.IsEmpty)
                 .Select(entry => entry.Data.Span[0])
                 .Distinct(),

@@ -42,7 +42,7 @@ internal static class ConsulState
             var reader = new MsgPackReader(state.AsSpan(position));
             reader.Skip();
             var (name, value) = Describe(type, state.AsSpan(position, reader.Position));
-            records.Add(new($"{MessageTypes.NameOf(type)} {name}".TrimEnd(), Convert.ToHexStringLower(value)));
+            records.Add(new($"{MessageTypes.GetName(type)} {name}".TrimEnd(), Convert.ToHexStringLower(value)));
             position += reader.Position;
         }
 
@@ -92,7 +92,7 @@ internal static class ConsulState
                 return (WireRecords.Decode<FreeVirtualIP>(value).IsCounter ? "counter" : "", value.ToArray());
             default:
                 var record = EncodedRecord.Decode(value);
-                return (NameOf(record), record.Encoded.ToArray());
+                return (ReadName(record), record.Encoded.ToArray());
         }
     }
 
@@ -113,7 +113,7 @@ internal static class ConsulState
         return entry.WithEncoded("Status"u8, status.With("Conditions"u8, [.. sorted]).Encoded);
     }
 
-    private static string NameOf(EncodedRecord record)
+    private static string ReadName(EncodedRecord record)
     {
         foreach (var field in (string[])["AccessorID", "ID", "Key", "Name"])
         {

@@ -77,7 +77,7 @@ public sealed class MeshRecordTests
         var requests = new List<T>();
         foreach (var row in Logs.SelectMany(ConsulLog.Rows).Where(static row => row.TryGetProperty("data", out _)))
         {
-            var entry = ConsulLog.EntryOf(row);
+            var entry = ConsulLog.ReadEntry(row);
             if (entry is { Type: LogEntryType.Command, Extensions.IsEmpty: true } && entry.Data.Span[0] == (byte)type)
             {
                 requests.Add(WireRecords.Decode<T>(entry.Data.Span[1..]));

@@ -103,12 +103,12 @@ public sealed class RandomMeshTests
                 position
                     .NextChanges.ToList()
                     .ForEach(it =>
-                        _ = it.IsGone ? followed.Remove(IdOf(it.Instance)) : followed.Add(IdOf(it.Instance))
+                        _ = it.IsGone ? followed.Remove(GetId(it.Instance)) : followed.Add(GetId(it.Instance))
                     );
             }
 
             var queried = new SortedSet<string>(
-                store.View().CheckConnectServiceNodes(null, "a", peer: "").Value.Select(IdOf),
+                store.View().CheckConnectServiceNodes(null, "a", peer: "").Value.Select(GetId),
                 StringComparer.Ordinal
             );
             Assert.Equal((seed, step, string.Join(' ', queried)), (seed, step, string.Join(' ', followed)));
@@ -118,7 +118,7 @@ public sealed class RandomMeshTests
         using var content = new MemoryStream(saved);
         ConsulLogTests.Machine(restored).Restore(content, default);
         Assert.Equal(ConsulState.Records(saved), ConsulState.Records(ConsulState.Save(restored, index)));
-        Assert.Equal(AnswersOf(store), AnswersOf(restored));
+        Assert.Equal(QueryAll(store), QueryAll(restored));
 
         void Apply(ReadOnlyMemory<byte> command) =>
             machine.ApplyAlone(ConsulLogTests.Entry(++index, command.ToArray()));
@@ -131,7 +131,7 @@ public sealed class RandomMeshTests
             Entry = new() { Key = key, Value = "true" },
         };
 
-    private static string IdOf(CheckServiceNode instance) => instance.Service?.ID ?? "";
+    private static string GetId(CheckServiceNode instance) => instance.Service?.ID ?? "";
 
     private static ReadOnlyMemory<byte> NextCommand(Random random)
     {
@@ -175,7 +175,7 @@ public sealed class RandomMeshTests
         string Name() => Names[random.Next(Names.Length)];
     }
 
-    private static List<byte[]> AnswersOf(StateStore store) =>
+    private static List<byte[]> QueryAll(StateStore store) =>
         [
             .. from name in Names
             from kind in (string[])["", "ingress-gateway", "api-gateway"]

@@ -31,7 +31,7 @@ public sealed class RecordedStepsTests
         var steps = 0;
         foreach (var row in ConsulLog.Rows("raft-log-whole.jsonl"))
         {
-            var entry = ConsulLog.EntryOf(row);
+            var entry = ConsulLog.ReadEntry(row);
             if (entry.Type != LogEntryType.Command)
             {
                 continue;
@@ -64,7 +64,7 @@ public sealed class RecordedStepsTests
         foreach (
             var entry in ConsulLog
                 .Rows("raft-log-whole.jsonl")
-                .Select(ConsulLog.EntryOf)
+                .Select(ConsulLog.ReadEntry)
                 .Where(static it => it.Type == LogEntryType.Command)
         )
         {
@@ -97,7 +97,7 @@ public sealed class RecordedStepsTests
                         is { Op: ConfigEntryOp.Upsert, Entry: { Name: not "" } written }
                         && ProxyProtocol.TryCopy(written, out _, out _) => (
                     true,
-                    EntryDecision.OfWrite(written, _store.View().EntrySet(null).Value, limits.IsLimited).Error
+                    EntryDecision.DecideWrite(written, _store.View().EntrySet(null).Value, limits.IsLimited).Error
                         ?? limits.Validate(written)
                 ),
                 _ => (false, null),
@@ -109,7 +109,7 @@ public sealed class RecordedStepsTests
     {
         var machine = ConsulLogTests.Machine(_store);
         Assert.All(
-            ConsulLog.Rows("raft-log-secondary.jsonl").Select(ConsulLog.EntryOf),
+            ConsulLog.Rows("raft-log-secondary.jsonl").Select(ConsulLog.ReadEntry),
             entry => Assert.Equal(CommandResult.Done, machine.ApplyAlone(entry))
         );
         Assert.Equal(61UL, _store.View().CARoots(null).Index);
@@ -120,13 +120,13 @@ public sealed class RecordedStepsTests
     {
         var machine = ConsulLogTests.Machine(_store);
         // The pruning replaces the roots on condition that they are those of index 21.
-        var earlier = ConsulLog.Rows("raft-log-secondary.jsonl").Select(ConsulLog.EntryOf).ToList();
+        var earlier = ConsulLog.Rows("raft-log-secondary.jsonl").Select(ConsulLog.ReadEntry).ToList();
         var roots = earlier.Single(it => it.Index.Value == 15);
         machine.ApplyAlone(earlier[0]);
         machine.ApplyAlone(roots with { Index = new LogIndex(21) });
 
         Assert.All(
-            ConsulLog.Rows("raft-log-pruning.jsonl").Select(ConsulLog.EntryOf),
+            ConsulLog.Rows("raft-log-pruning.jsonl").Select(ConsulLog.ReadEntry),
             entry => Assert.Equal(CommandResult.Done, machine.ApplyAlone(entry))
         );
         Assert.Equal(89UL, _store.View().CARoots(null).Index);
@@ -134,8 +134,8 @@ public sealed class RecordedStepsTests
 
     private void Expect(JsonElement step)
     {
-        RecordsOf(ConsulLog.Bytes(step, "removed")).ForEach(record => Assert.True(_expected.Remove(record.Key)));
-        RecordsOf(ConsulLog.Bytes(step, "written")).ForEach(record => _expected[record.Key] = record.Value);
+        ReadRecords(ConsulLog.Bytes(step, "removed")).ForEach(record => Assert.True(_expected.Remove(record.Key)));
+        ReadRecords(ConsulLog.Bytes(step, "written")).ForEach(record => _expected[record.Key] = record.Value);
         foreach (var index in step.GetProperty("indexes").EnumerateObject())
         {
             if (index.Value.ValueKind == JsonValueKind.Null)
@@ -150,7 +150,7 @@ public sealed class RecordedStepsTests
     }
 
     /// <summary>A step has records as a snapshot has them, but no header.</summary>
-    private static List<KeyValuePair<string, string>> RecordsOf(byte[] records) =>
+    private static List<KeyValuePair<string, string>> ReadRecords(byte[] records) =>
         ConsulState.Records([0x80, .. records]);
 
     private string Differences()

@@ -96,11 +96,11 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [Fact]
     public async Task Quota_applies_to_a_management_token_and_can_be_switched_off()
     {
-        var rejected = Rejections.TotalOf(RejectionReason.StateQuota);
+        var rejected = Rejections.GetTotal(RejectionReason.StateQuota);
         await FillAsync("a", Management);
 
         Assert.Equal(StateQuota.Exceeded, await PutAsync("a-new", Management));
-        Assert.True(Rejections.TotalOf(RejectionReason.StateQuota) > rejected);
+        Assert.True(Rejections.GetTotal(RejectionReason.StateQuota) > rejected);
         _server.LimitState(-1);
         Assert.Null(await PutAsync("a-new", Management));
     }
@@ -129,7 +129,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
                 {
                     Token = _token,
                     Op = KvOp.Lock,
-                    Entry = EntryOf("a-lock") with { Session = session },
+                    Entry = BuildEntry("a-lock") with { Session = session },
                 }
             )
         );
@@ -166,7 +166,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
                 {
                     Token = _token,
                     Op = KvOp.Cas,
-                    Entry = EntryOf("a0"),
+                    Entry = BuildEntry("a0"),
                 }
             )
         );
@@ -177,7 +177,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     {
         await OverfillAsync();
 
-        var error = await ErrorOfAsync(
+        var error = await CallForErrorAsync(
             AclMethods.PolicySet,
             new AclPolicySetRequest
             {
@@ -243,16 +243,16 @@ public sealed class StateQuotaTests : IAsyncLifetime
             Op = SessionOp.Create,
             Session = new Session { Node = "a" },
         };
-        for (var count = 0; await ErrorOfAsync(SessionMethods.Apply, session) is null; count++)
+        for (var count = 0; await CallForErrorAsync(SessionMethods.Apply, session) is null; count++)
         {
             Assert.InRange(count, 0, 1000);
         }
 
         Assert.Equal(
             StateQuota.Exceeded,
-            await ErrorOfAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(deny, Token: ofOwner))
+            await CallForErrorAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(deny, Token: ofOwner))
         );
-        Assert.Null(await ErrorOfAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(deny, Token: ofOperator)));
+        Assert.Null(await CallForErrorAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(deny, Token: ofOperator)));
         Assert.NotEmpty(await TokenForAsync("b"));
     }
 
@@ -304,14 +304,14 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [InlineData("a1", "a-d2")]
     public async Task Above_the_quota_a_rename_is_rejected_but_a_deletion_succeeds(string name, string destination)
     {
-        Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
+        Assert.Null(await RegisterAsync(BuildProxy("a1", "a-d1")));
         await OverfillAsync();
 
-        Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
-        Assert.Equal(StateQuota.Exceeded, await RegisterAsync(ProxyOf(name, destination)));
+        Assert.Null(await RegisterAsync(BuildProxy("a1", "a-d1")));
+        Assert.Equal(StateQuota.Exceeded, await RegisterAsync(BuildProxy(name, destination)));
         await _server.CallAsync(CatalogMethods.Deregister, new DeregisterRequest { Token = _token, Node = "a" });
 
-        static RegisterRequest ProxyOf(string name, string destination) =>
+        static RegisterRequest BuildProxy(string name, string destination) =>
             OnNode with
             {
                 Service = new NodeService
@@ -330,7 +330,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     public async Task Above_the_quota_a_value_cannot_grow_by_even_one_byte()
     {
         await OverfillAsync();
-        var longer = EntryOf("a0") with { Value = new byte[RecordBytes + 1] };
+        var longer = BuildEntry("a0") with { Value = new byte[RecordBytes + 1] };
 
         Assert.Equal(
             StateQuota.Exceeded,
@@ -369,11 +369,11 @@ public sealed class StateQuotaTests : IAsyncLifetime
             Node = "a",
             Coord = new() { Vec = new double[8] },
         };
-        Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request));
+        Assert.Null(await CallForErrorAsync(CoordinateMethods.Update, request));
         await OverfillAsync();
 
-        Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request));
-        Assert.Equal(StateQuota.Exceeded, await ErrorOfAsync(CoordinateMethods.Update, request with { Segment = "s" }));
+        Assert.Null(await CallForErrorAsync(CoordinateMethods.Update, request));
+        Assert.Equal(StateQuota.Exceeded, await CallForErrorAsync(CoordinateMethods.Update, request with { Segment = "s" }));
     }
 
     [Fact]
@@ -386,8 +386,8 @@ public sealed class StateQuotaTests : IAsyncLifetime
             Coord = new() { Vec = new double[8] },
         };
 
-        Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request with { Segment = "s" }));
-        Assert.NotNull(await ErrorOfAsync(CoordinateMethods.Update, request with { Segment = Text }));
+        Assert.Null(await CallForErrorAsync(CoordinateMethods.Update, request with { Segment = "s" }));
+        Assert.NotNull(await CallForErrorAsync(CoordinateMethods.Update, request with { Segment = Text }));
     }
 
     private Task<RpcError?> WriteAsync(string kind, string name) =>
@@ -416,7 +416,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
                     Check = new HealthCheck { CheckID = name, Notes = Text },
                 }
             ),
-            "session" => ErrorOfAsync(
+            "session" => CallForErrorAsync(
                 SessionMethods.Apply,
                 new SessionRequest
                 {
@@ -425,7 +425,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
                     Session = new Session { Node = "a", Name = Text },
                 }
             ),
-            "query" => ErrorOfAsync(
+            "query" => CallForErrorAsync(
                 PreparedQueryMethods.Apply,
                 new PreparedQueryRequest
                 {
@@ -438,7 +438,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
                     },
                 }
             ),
-            _ => ErrorOfAsync(
+            _ => CallForErrorAsync(
                 ConfigEntryMethods.Apply,
                 new ConfigEntryRequest(
                     ConfigEntry.Create(
@@ -480,7 +480,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
                     Entry = new() { Key = $"{prefix}{i}", Session = id },
                 },
             });
-        var error = await ErrorOfAsync(TxnMethods.Apply, new TxnRequest { Token = token, Ops = [.. locks] });
+        var error = await CallForErrorAsync(TxnMethods.Apply, new TxnRequest { Token = token, Ops = [.. locks] });
         await _server.CallAsync(
             SessionMethods.Apply,
             request with
@@ -512,24 +512,24 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     private Task<RpcError?> PutAsync(string key, string token) =>
-        ErrorOfAsync(
+        CallForErrorAsync(
             KvMethods.Apply,
             new KvsRequest
             {
                 Token = token,
                 Op = KvOp.Set,
-                Entry = EntryOf(key),
+                Entry = BuildEntry(key),
             }
         );
 
     private Task<RpcError?> TransactAsync(params TxnOp[] operations) =>
-        ErrorOfAsync(TxnMethods.Apply, new TxnRequest { Token = _token, Ops = operations });
+        CallForErrorAsync(TxnMethods.Apply, new TxnRequest { Token = _token, Ops = operations });
 
     private Task<RpcError?> RegisterAsync(RegisterRequest request) =>
-        ErrorOfAsync(CatalogMethods.Register, request with { Token = _token });
+        CallForErrorAsync(CatalogMethods.Register, request with { Token = _token });
 
     /// <summary>Without the prefix that some methods give to the errors of proposals.</summary>
-    private async Task<RpcError?> ErrorOfAsync<TRequest, TReply>(
+    private async Task<RpcError?> CallForErrorAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request
     ) =>
@@ -543,10 +543,10 @@ public sealed class StateQuotaTests : IAsyncLifetime
     private static TxnOp OperationOn(string key, string verb) =>
         new()
         {
-            KV = new() { Verb = verb, Entry = EntryOf(key) },
+            KV = new() { Verb = verb, Entry = BuildEntry(key) },
         };
 
-    private static DirEntry EntryOf(string key) => new() { Key = key, Value = new byte[RecordBytes] };
+    private static DirEntry BuildEntry(string key) => new() { Key = key, Value = new byte[RecordBytes] };
 
     private Task<string> TokenForAsync(string prefix) =>
         TokenWithAsync(string.Concat(Resources.Select(it => $"{it}_prefix \"{prefix}\" {{ policy = \"write\" }}\n")));

@@ -294,7 +294,7 @@ public sealed class ConfigEntryHandlersTests
         );
         var request = new ServiceSpecificRequest { ServiceName = "web-proxy", MergeCentralConfig = true };
         var before = await server.CallAsync(HealthMethods.ServiceNodes, request);
-        Assert.Null(ConfigOf(before));
+        Assert.Null(GetConfig(before));
 
         var waiting = UntilMergedAsync(before.Index);
         await server.CallAsync(
@@ -304,17 +304,17 @@ public sealed class ConfigEntryHandlersTests
 
         Assert.Equal("http", (await waiting)["protocol"]);
         var plain = await server.CallAsync(HealthMethods.ServiceNodes, request with { MergeCentralConfig = false });
-        Assert.Null(ConfigOf(plain));
+        Assert.Null(GetConfig(plain));
 
         // As clients do: the index also moves for other entries, such as those that a new leader writes.
         async Task<IReadOnlyDictionary<string, object?>> UntilMergedAsync(ulong index)
         {
             var wait = request with { MinQueryIndex = index, MaxQueryTime = GoDuration.FromSeconds(60) };
             var reply = await server.CallAsync(HealthMethods.ServiceNodes, wait);
-            return ConfigOf(reply) ?? await UntilMergedAsync(reply.Index);
+            return GetConfig(reply) ?? await UntilMergedAsync(reply.Index);
         }
 
-        static IReadOnlyDictionary<string, object?>? ConfigOf(IndexedCheckServiceNodes reply) =>
+        static IReadOnlyDictionary<string, object?>? GetConfig(IndexedCheckServiceNodes reply) =>
             Assert.Single(reply.Nodes ?? []).Service?.Proxy.Config;
     }
 

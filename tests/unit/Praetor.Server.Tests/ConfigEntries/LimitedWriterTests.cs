@@ -382,10 +382,10 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [InlineData("Connect-Proxy")]
     public async Task Any_service_kind_with_a_proxy_destination_needs_permission_for_that_destination(string kind)
     {
-        Assert.Null(await RegisterAsync(ProxyOf("web") with { Kind = kind }));
+        Assert.Null(await RegisterAsync(BuildProxy("web") with { Kind = kind }));
         Assert.Contains(
             "\"db\"",
-            (await RegisterAsync(ProxyOf("db") with { Kind = kind, Service = "web" }))?.Text,
+            (await RegisterAsync(BuildProxy("db") with { Kind = kind, Service = "web" }))?.Text,
             StringComparison.Ordinal
         );
     }
@@ -394,7 +394,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [Fact]
     public async Task File_of_an_access_log_needs_mesh_write_unless_the_defaults_name_it()
     {
-        var proxy = ProxyOf("web");
+        var proxy = BuildProxy("web");
         await _server.WriteAsync(
             "proxy-defaults",
             "global",
@@ -434,7 +434,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     public async Task Envoy_escape_hatch_needs_mesh_write_in_both_Register_and_Txn(string key)
     {
         var config = new SortedList<string, object?> { [key] = "{}" };
-        var proxy = ProxyOf("web");
+        var proxy = BuildProxy("web");
         var own = proxy with { Proxy = proxy.Proxy with { Config = config } };
         var upstream = proxy with
         {
@@ -482,7 +482,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     public async Task Service_token_may_register_an_Envoy_extension_only_if_it_comes_from_a_config_entry()
     {
         await _server.WriteAsync("service-defaults", "web", Lua, Root);
-        var proxy = ProxyOf("web");
+        var proxy = BuildProxy("web");
         var merged = CentralConfig.Merge(
             proxy.Proxy,
             await _server.CallAsync(ConfigEntryMethods.ResolveServiceConfig, new() { Token = _web, Name = "web" })

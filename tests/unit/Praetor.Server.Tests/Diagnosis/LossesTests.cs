@@ -24,7 +24,7 @@ public sealed class LossesTests
     [InlineData("critical c1, deregisters c1, joins c1", "")]
     public void Service_is_lost_unless_its_last_instance_was_deregistered_while_healthy(string history, string found)
     {
-        var findings = LostServices.In(EventsOf(history, "web"), static _ => false);
+        var findings = LostServices.In(BuildEvents(history, "web"), static _ => false);
 
         Assert.Equal(found, string.Join(", ", findings.Select(static it => $"{it.Severity} {it.Detail}")));
     }
@@ -33,7 +33,7 @@ public sealed class LossesTests
     [Fact]
     public void Findings_about_a_node_that_left_name_the_repair_of_a_revoked_node()
     {
-        var events = EventsOf("leaves c1", "web");
+        var events = BuildEvents("leaves c1", "web");
         var now = events[^1].Time.ToDateTimeOffset();
 
         Finding[] findings =
@@ -50,7 +50,7 @@ public sealed class LossesTests
     [InlineData("web-sidecar-proxy", false)]
     [InlineData("consul", false)]
     public void Sidecars_servers_and_services_with_instances_are_not_lost(string service, bool hasInstances) =>
-        Assert.Empty(LostServices.In(EventsOf("leaves c1", service), _ => hasInstances));
+        Assert.Empty(LostServices.In(BuildEvents("leaves c1", service), _ => hasInstances));
 
     [Theory]
     [InlineData("fails s1", 3, 2, "warning s1 2/3")]
@@ -67,7 +67,7 @@ public sealed class LossesTests
     [InlineData("fails c1", 3, 3, "")]
     public void Server_is_lost_until_it_returns_or_is_replaced(string history, int voters, int healthy, string found)
     {
-        var findings = LostServers.In(EventsOf(history, "consul"), new("dc1", ["s1"], voters, healthy));
+        var findings = LostServers.In(BuildEvents(history, "consul"), new("dc1", ["s1"], voters, healthy));
 
         Assert.Equal(
             found,
@@ -82,7 +82,7 @@ public sealed class LossesTests
         Assert.Equal(
             detail,
             Assert
-                .Single(LostServers.In(EventsOf("fails s1, leaves s1", "consul"), new("dc1", [], voters, voters)))
+                .Single(LostServers.In(BuildEvents("fails s1, leaves s1", "consul"), new("dc1", [], voters, voters)))
                 .Detail
         );
 
@@ -104,7 +104,7 @@ public sealed class LossesTests
         string nodes
     )
     {
-        var events = EventsOf(history, service);
+        var events = BuildEvents(history, service);
 
         var found = LeftNodes.In(
             events,
@@ -132,7 +132,7 @@ public sealed class LossesTests
         string severity
     )
     {
-        var events = EventsOf(history, service);
+        var events = BuildEvents(history, service);
 
         var found = LeftNodes.In(
             events,
@@ -144,17 +144,17 @@ public sealed class LossesTests
         Assert.Equal(severity, string.Join(' ', found.Select(static it => it.Severity)));
     }
 
-    private static List<JournalEvent> EventsOf(string history, string service) =>
+    private static List<JournalEvent> BuildEvents(string history, string service) =>
         [
             .. history
                 .Split(", ")
                 .Select(static step => step.Split(' '))
                 .SelectMany(
-                    (step, at) => EventsOf(step[0], step[1], service).Select(it => it with { Index = (ulong)at })
+                    (step, at) => BuildEvents(step[0], step[1], service).Select(it => it with { Index = (ulong)at })
                 ),
         ];
 
-    private static JournalEvent[] EventsOf(string step, string node, string service)
+    private static JournalEvent[] BuildEvents(string step, string node, string service)
     {
         var member = new JournalEvent { Kind = JournalKinds.Member, Node = node };
         var instance = member with { Kind = JournalKinds.Service, Service = service, Action = "deleted" };
@@ -166,10 +166,10 @@ public sealed class LossesTests
             "recovers" => [member with { Action = "recovered" }],
             "leaves" => [instance, check, member with { Action = "left" }],
             "deregisters" => [check, instance],
-            "retired" => [Losses.DismissalOf(new Finding { Kind = FindingKinds.NodeLeft, Node = node })],
+            "retired" => [Losses.BuildDismissal(new Finding { Kind = FindingKinds.NodeLeft, Node = node })],
             "dismissed" =>
             [
-                Losses.DismissalOf(new Finding { Node = node, Service = service == "consul" ? "" : service }),
+                Losses.BuildDismissal(new Finding { Node = node, Service = service == "consul" ? "" : service }),
             ],
             _ => [check with { Action = "updated", Status = step }],
         };

@@ -16,29 +16,29 @@ public sealed class FederationRulesTests
 
     private static readonly FederationState[] States =
     [
-        StateOf("dc1", Of("a")),
-        StateOf("dc2", Of("b"), Of("down", HealthStatus.Critical), Of("plain", exposes: "0")),
-        StateOf("dc3", Of("c", HealthStatus.Warning)),
-        StateOf("dc4", Of("d", HealthStatus.Critical)),
+        BuildState("dc1", Create("a")),
+        BuildState("dc2", Create("b"), Create("down", HealthStatus.Critical), Create("plain", exposes: "0")),
+        BuildState("dc3", Create("c", HealthStatus.Warning)),
+        BuildState("dc4", Create("d", HealthStatus.Critical)),
     ];
 
     [Fact]
     public void State_is_written_when_it_is_missing_or_a_gateway_differs()
     {
-        Assert.False(FederationRules.IsCurrent([], stored: null, written: StateOf("dc1")));
+        Assert.False(FederationRules.IsCurrent([], stored: null, written: BuildState("dc1")));
         Assert.True(FederationRules.IsCurrent([], new FederationState(), written: null));
-        Assert.True(FederationRules.IsCurrent([Of("a")], States[0], written: null));
-        Assert.False(FederationRules.IsCurrent([Of("a", HealthStatus.Critical)], States[0], written: null));
+        Assert.True(FederationRules.IsCurrent([Create("a")], States[0], written: null));
+        Assert.False(FederationRules.IsCurrent([Create("a", HealthStatus.Critical)], States[0], written: null));
     }
 
     [Fact]
     public void State_that_the_primary_has_normalized_is_not_rewritten_unless_another_write_changed_it()
     {
         var written = States[0] with { UpdatedAt = Later };
-        var changed = StateOf("dc1", Of("a") with { Checks = null });
+        var changed = BuildState("dc1", Create("a") with { Checks = null });
 
-        Assert.True(FederationRules.IsCurrent([Of("a")], changed with { UpdatedAt = Later }, written));
-        Assert.False(FederationRules.IsCurrent([Of("a")], changed, written));
+        Assert.True(FederationRules.IsCurrent([Create("a")], changed with { UpdatedAt = Later }, written));
+        Assert.False(FederationRules.IsCurrent([Create("a")], changed, written));
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class FederationRulesTests
                 ModifyIndex = 5,
                 UpdatedAt = Later,
             },
-            StateOf("dc5") with
+            BuildState("dc5") with
             {
                 ModifyIndex = 7,
             },
@@ -115,7 +115,7 @@ public sealed class FederationRulesTests
     [Fact]
     public void Connections_are_spread_over_all_gateways_and_each_tries_two()
     {
-        var locator = LocatorIn("dc1", [StateOf("dc1", Of("a"), Of("b"), Of("c"))]);
+        var locator = LocatorIn("dc1", [BuildState("dc1", Create("a"), Create("b"), Create("c"))]);
 
         var choices = Enumerable.Range(0, 50).Select(_ => locator.To("dc2")).ToList();
 
@@ -133,7 +133,7 @@ public sealed class FederationRulesTests
         var store = new StateStore();
         using (var transaction = store.Begin(1))
         {
-            var gateway = (Of("b").Service ?? NodeService.Empty) with
+            var gateway = (Create("b").Service ?? NodeService.Empty) with
             {
                 ID = "gw",
                 Service = "gw",

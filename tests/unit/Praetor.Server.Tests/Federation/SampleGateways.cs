@@ -7,7 +7,7 @@ namespace Praetor.Server.Tests.Federation;
 internal static class SampleGateways
 {
     /// <summary>A gateway at <c>lan-NAME:1</c>, and at <c>wan-NAME:2</c> for other datacenters.</summary>
-    public static CheckServiceNode Of(string name, string status = HealthStatus.Passing, string exposes = "1") =>
+    public static CheckServiceNode Create(string name, string status = HealthStatus.Passing, string exposes = "1") =>
         new()
         {
             Node = new Node { Name = name, Address = $"lan-{name}" },
@@ -26,6 +26,6 @@ internal static class SampleGateways
             Checks = [new HealthCheck { Status = status }],
         };
 
-    public static FederationState StateOf(string datacenter, params CheckServiceNode[] gateways) =>
+    public static FederationState BuildState(string datacenter, params CheckServiceNode[] gateways) =>
         new() { Datacenter = datacenter, MeshGateways = gateways };
 }

@@ -90,7 +90,7 @@ public sealed class GatewayLinksTests
         Assert.Equal(
             [("db", "own", "service"), ("far", "", "destination")],
             new GatewayLinks(_store.View(), null)
-                .OfGateway("OUT")
+                .ListForGateway("OUT")
                 .Value.Select(static it => (it.Service.Name, it.Sni, it.ServiceKind))
         );
     }
@@ -103,13 +103,13 @@ public sealed class GatewayLinksTests
     {
         using var linksWatch = new WatchSet();
         using var instancesWatch = new WatchSet();
-        new GatewayLinks(_store.View(), linksWatch).OfGateway("in");
+        new GatewayLinks(_store.View(), linksWatch).ListForGateway("in");
         new GatewayLinks(_store.View(), instancesWatch).IngressInstances("web");
         Task[] woken = [linksWatch.Changed, instancesWatch.Changed];
         change();
 
         var after = new GatewayLinks(_store.View(), null);
-        var (links, instances) = (after.OfGateway("in"), after.IngressInstances("web"));
+        var (links, instances) = (after.ListForGateway("in"), after.IngressInstances("web"));
         Assert.All(woken, static it => Assert.True(it.IsCompleted));
         Assert.Equal((_index, _index), (links.Index, instances.Index));
         return (string.Join(' ', links.Value.Select(static it => it.Service.Name)), instances.Value.Count);

@@ -88,7 +88,7 @@ public sealed class TopologyTests : IAsyncLifetime
     [Fact]
     public async Task Downstreams_include_clients_of_redirects_and_transparent_proxies_that_an_intention_allows()
     {
-        var (caller, transparent) = (ProxyOf("caller"), ProxyOf("free"));
+        var (caller, transparent) = (BuildProxy("caller"), BuildProxy("free"));
         await _server.AddAsync(
             caller with
             {
@@ -173,7 +173,7 @@ public sealed class TopologyTests : IAsyncLifetime
 
         await _server.CallAsync(ConfigEntryMethods.Delete, new(Entry("service-defaults", "a")));
         await _server.WriteAsync("service-defaults", "b");
-        await _server.AddAsync(ProxyOf("web"));
+        await _server.AddAsync(BuildProxy("web"));
         await _server.AddAsync(new() { Service = "web" });
 
         Assert.Equal(["-a +b", "+b", "+web"], [await NextAsync(all), await NextAsync(one), await NextAsync(names)]);
@@ -214,15 +214,15 @@ public sealed class TopologyTests : IAsyncLifetime
         {
             SnapshotBegin => "begin",
             SnapshotEnd => "end",
-            InstancesChanged it => TextOf(
+            InstancesChanged it => FormatChanges(
                 it.Changes.Select(static change => (change.Instance.Service?.ID ?? "", change.IsGone))
             ),
-            EntriesChanged it => TextOf(it.Changes.Select(static change => (change.Entry.Name, change.IsGone))),
-            NamesChanged it => TextOf(it.Changes),
+            EntriesChanged it => FormatChanges(it.Changes.Select(static change => (change.Entry.Name, change.IsGone))),
+            NamesChanged it => FormatChanges(it.Changes),
             var other => $"{other}",
         };
 
-        static string TextOf(IEnumerable<(string Name, bool IsGone)> changes) =>
+        static string FormatChanges(IEnumerable<(string Name, bool IsGone)> changes) =>
             string.Join(' ', changes.Select(static it => (it.IsGone ? "-" : "+") + it.Name));
     }
 }

@@ -28,16 +28,16 @@ public sealed class UpstreamCostTests
         long BytesAmong(int services)
         {
             GrowTo(services);
-            UpstreamsOf("s9", areDestinations);
+            ListUpstreams("s9", areDestinations);
             var before = GC.GetAllocatedBytesForCurrentThread();
-            var names = UpstreamsOf("s0", areDestinations);
+            var names = ListUpstreams("s0", areDestinations);
             var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
             Assert.Equal(expected, string.Join(' ', names));
             return bytes;
         }
     }
 
-    private IReadOnlyList<string> UpstreamsOf(string service, bool areDestinations) =>
+    private IReadOnlyList<string> ListUpstreams(string service, bool areDestinations) =>
         new Topology(_store.View(), null, service, allowsByDefault: false).AllowedUpstreams(areDestinations).Value;
 
     /// <summary>Each service may call the next two.</summary>

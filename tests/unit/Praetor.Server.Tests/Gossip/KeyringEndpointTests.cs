@@ -117,9 +117,9 @@ public sealed class KeyringEndpointTests
     public async Task Keyring_request_is_forwarded_to_each_remote_datacenter(bool isReachable, string shown)
     {
         var network = new SilentTransport(new IPEndPoint(IPAddress.Loopback, 8302));
-        var wan = PoolOf("alpha.dc1", network, keys: null);
+        var wan = CreatePool("alpha.dc1", network, keys: null);
         var elsewhere = new OtherDatacenter(isReachable);
-        await using var server = await RunningServer.StartAsync(PoolOf("alpha"), wan, remote: elsewhere);
+        await using var server = await RunningServer.StartAsync(CreatePool("alpha"), wan, remote: elsewhere);
         network.Deliver(MemberPackets.Alive("beta.dc2", "127.0.0.2", RunningServer.Tags("dc2"), 1));
         await Eventually(() => wan.View.Members.Length == 2);
 
@@ -138,13 +138,13 @@ public sealed class KeyringEndpointTests
     }
 
     private static async Task<RunningServer> StartAsync() =>
-        await RunningServer.StartAsync(PoolOf("alpha"), PoolOf("alpha.dc1"));
+        await RunningServer.StartAsync(CreatePool("alpha"), CreatePool("alpha.dc1"));
 
-    private static GossipPool PoolOf(string name) =>
-        PoolOf(name, network: null, Keyring.Create(Convert.FromBase64String(First), []).Ring);
+    private static GossipPool CreatePool(string name) =>
+        CreatePool(name, network: null, Keyring.Create(Convert.FromBase64String(First), []).Ring);
 
-    private static GossipPool PoolOf(string name, SilentTransport? network, Keyring? keys) =>
-        LonePool.Of(name, RunningServer.Tags("dc1"), TimeProvider.System, keys, network);
+    private static GossipPool CreatePool(string name, SilentTransport? network, Keyring? keys) =>
+        LonePool.Create(name, RunningServer.Tags("dc1"), TimeProvider.System, keys, network);
 
     private static async Task<IReadOnlyList<KeyringResponse>> RequestAsync(
         RunningServer server,

@@ -61,7 +61,7 @@ public sealed class IntentionHandlersTests
         await using var server = await StartAsync();
         await server.CallAsync(
             ConfigEntryMethods.Apply,
-            EntryOf(
+            BuildEntry(
                 new()
                 {
                     Name = "web",
@@ -163,14 +163,14 @@ public sealed class IntentionHandlersTests
             (
                 await server.TryAsync(
                     ConfigEntryMethods.Apply,
-                    EntryOf(new IntentionSource { Name = "web", Action = "deny" })
+                    BuildEntry(new IntentionSource { Name = "web", Action = "deny" })
                 )
             ).Error,
         ];
         Assert.All(errors, static error => Assert.Equal(WellKnownErrors.MeshDisabled, error?.Text));
     }
 
-    private static ConfigEntryRequest EntryOf(params IntentionSource[] sources) =>
+    private static ConfigEntryRequest BuildEntry(params IntentionSource[] sources) =>
         new(
             ConfigEntry.Create(
                 ConfigEntryKinds.ServiceIntentions,

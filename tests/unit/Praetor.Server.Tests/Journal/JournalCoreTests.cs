@@ -21,7 +21,7 @@ public sealed class JournalCoreTests
         Add(1, JournalKinds.Policy);
         Enumerable.Range(2, 5000).ToList().ForEach(second => Add(second, JournalKinds.Key));
 
-        var (keys, acl) = (QueueOf(EventGroup.Keys), QueueOf(EventGroup.Acl));
+        var (keys, acl) = (GetQueue(EventGroup.Keys), GetQueue(EventGroup.Acl));
         Assert.InRange(
             keys.Events.Concat(acl.Events).OfType<JournalEvent>().Sum(EventQueue.EstimateBytes),
             BytesMax - 512,
@@ -39,7 +39,7 @@ public sealed class JournalCoreTests
         Add(2, JournalKinds.Policy);
         Add(10_002, JournalKinds.Key);
 
-        Assert.Equal(2, Assert.Single(QueueOf(EventGroup.Acl).Events)?.Time.Seconds);
+        Assert.Equal(2, Assert.Single(GetQueue(EventGroup.Acl).Events)?.Time.Seconds);
     }
 
     /// <summary>Bug: one entry from a leader whose clock was 40 days ahead erased all events.</summary>
@@ -65,7 +65,7 @@ public sealed class JournalCoreTests
         Add(1, JournalKinds.Key);
         _core.Add(new() { Kind = JournalKinds.Key, Name = new string('a', BytesMax) });
 
-        Assert.Equal(2, QueueOf(EventGroup.Keys).Events.Count);
+        Assert.Equal(2, GetQueue(EventGroup.Keys).Events.Count);
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class JournalCoreTests
             }
         );
 
-        Assert.True(QueueOf(EventGroup.KeysWithValues).Events is [{ HasValues: false, After: null }]);
+        Assert.True(GetQueue(EventGroup.KeysWithValues).Events is [{ HasValues: false, After: null }]);
     }
 
     [Fact]
@@ -105,14 +105,14 @@ public sealed class JournalCoreTests
                 Assert.Equal(
                     -1,
                     WireRecords
-                        .Encode(Assert.IsType<JournalEvent>(ChangeEvents.Of(change, _core.Kept)))
+                        .Encode(Assert.IsType<JournalEvent>(ChangeEvents.FromChange(change, _core.Kept)))
                         .AsSpan()
                         .IndexOf("hunter2"u8)
                 )
         );
     }
 
-    private EventQueueView QueueOf(EventGroup group) => _core.ViewAt(0).Queues[(int)group];
+    private EventQueueView GetQueue(EventGroup group) => _core.ViewAt(0).Queues[(int)group];
 
     private void Add(int second, string kind)
     {

@@ -46,7 +46,7 @@ public sealed class JournalTests : IAsyncLifetime
             },
             Journal = new(16 << 20, TimeSpan.FromDays(1), new() { Keep = ["", "vault/open/"], Except = ["vault/"] }),
         };
-        var lan = LonePool.Of("alpha", RunningServer.Tags("dc1"), TimeProvider.System);
+        var lan = LonePool.Create("alpha", RunningServer.Tags("dc1"), TimeProvider.System);
         _server = await RunningServer.StartAsync(lan, wan: null, _disk, settings: settings);
         while ((await _server.TryAsync(JournalMethods.List, Keys)).Error is not null)
         {
@@ -85,7 +85,7 @@ public sealed class JournalTests : IAsyncLifetime
                 .Split(' ')
                 .Select(static it => new TxnOp
                 {
-                    KV = new() { Verb = KvOp.Set, Entry = EntryOf(it) },
+                    KV = new() { Verb = KvOp.Set, Entry = ParseEntry(it) },
                 }),
         ];
         var fails = new TxnOp
@@ -306,7 +306,7 @@ public sealed class JournalTests : IAsyncLifetime
         Assert.True((await PageAsync(Keys)).KnownSince > lost.Time);
     }
 
-    private static DirEntry EntryOf(string pair) =>
+    private static DirEntry ParseEntry(string pair) =>
         new() { Key = pair.Split('=')[0], Value = Encoding.UTF8.GetBytes(pair.Split('=')[1]) };
 
     private async Task PutAsync(params string[] pairs)
@@ -319,7 +319,7 @@ public sealed class JournalTests : IAsyncLifetime
                 {
                     Token = Root,
                     Op = KvOp.Set,
-                    Entry = EntryOf(pair),
+                    Entry = ParseEntry(pair),
                 }
             );
         }

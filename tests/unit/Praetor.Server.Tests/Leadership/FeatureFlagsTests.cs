@@ -34,7 +34,7 @@ public sealed class FeatureFlagsTests
         var tags = RunningServer.Tags("dc1");
         tags["build"] = "1.7.3:8b4a3d95";
         await using var server = await RunningServer.StartAsync(
-            LonePool.Of("alpha", tags, TimeProvider.System),
+            LonePool.Create("alpha", tags, TimeProvider.System),
             wan: null
         );
 
@@ -62,7 +62,7 @@ public sealed class FeatureFlagsTests
         var tags = RunningServer.Tags("dc1");
         tags["build"] = "1.7.3:8b4a3d95";
         await using var server = await RunningServer.StartAsync(
-            LonePool.Of("alpha", tags, TimeProvider.System),
+            LonePool.Create("alpha", tags, TimeProvider.System),
             wan: null,
             settings: RunningServer.Settings with
             {

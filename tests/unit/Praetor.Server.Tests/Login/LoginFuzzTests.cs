@@ -36,7 +36,7 @@ public sealed class LoginFuzzTests
             {
                 var json = ForeignJson.Read(bytes);
                 ClaimsIdentity.Create(json, config);
-                VerificationKey.OfJwk(json);
+                VerificationKey.FromJwk(json);
                 ClaimRules.CheckTimes(json, Leeways.Default, DateTimeOffset.UnixEpoch);
             }
         );
@@ -56,6 +56,6 @@ public sealed class LoginFuzzTests
         DecoderFuzz.Run(
             [Encoding.UTF8.GetBytes(AwsIamValidatorTests.Caller)],
             static bytes =>
-                AwsPrincipal.Of(AwsResponse.Read(bytes)?.ResultOf("GetCallerIdentity")?.Text("Arn") ?? "") is not null
+                AwsPrincipal.Parse(AwsResponse.Read(bytes)?.FindResult("GetCallerIdentity")?.Text("Arn") ?? "") is not null
         );
 }

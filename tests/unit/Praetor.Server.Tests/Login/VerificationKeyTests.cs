@@ -25,7 +25,7 @@ public sealed class VerificationKeyTests
 
         Assert.Equal(
             isSigned,
-            VerificationKey.OfPem(key.ExportSubjectPublicKeyInfoPem())?.HasSigned(SignedToken.Parse(token))
+            VerificationKey.FromPem(key.ExportSubjectPublicKeyInfoPem())?.HasSigned(SignedToken.Parse(token))
         );
     }
 
@@ -39,7 +39,7 @@ public sealed class VerificationKeyTests
     {
         using var signer = new TokenSigner("RS256");
 
-        Assert.Equal(isSigned, KeyOf(signer.Jwk())?.HasSigned(SignedToken.Parse(signer.Sign(Claims, new { alg }))));
+        Assert.Equal(isSigned, ParseKey(signer.Jwk())?.HasSigned(SignedToken.Parse(signer.Sign(Claims, new { alg }))));
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class VerificationKeyTests
             RSASignaturePadding.Pkcs1
         ).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(100));
 
-        var key = KeyOf(With(signer.Jwk(), $"'x5c':['{Convert.ToBase64String(certificate.RawData)}']"));
+        var key = ParseKey(With(signer.Jwk(), $"'x5c':['{Convert.ToBase64String(certificate.RawData)}']"));
 
         Assert.True(key?.HasSigned(SignedToken.Parse(signer.Sign(Claims))));
     }
@@ -70,10 +70,10 @@ public sealed class VerificationKeyTests
     {
         using var signer = new TokenSigner("ES512");
 
-        Assert.NotNull(KeyOf(signer.Jwk()));
-        Assert.Null(KeyOf(With(signer.Jwk(), fault)));
+        Assert.NotNull(ParseKey(signer.Jwk()));
+        Assert.Null(ParseKey(With(signer.Jwk(), fault)));
     }
 
-    private static VerificationKey? KeyOf(object jwk) =>
-        VerificationKey.OfJwk(ForeignJson.Read(JsonSerializer.SerializeToUtf8Bytes(jwk)));
+    private static VerificationKey? ParseKey(object jwk) =>
+        VerificationKey.FromJwk(ForeignJson.Read(JsonSerializer.SerializeToUtf8Bytes(jwk)));
 }

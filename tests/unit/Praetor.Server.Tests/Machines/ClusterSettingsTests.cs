@@ -32,7 +32,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         """;
 
     private static readonly byte[] PrivateKey = SHA256.HashData("recovery"u8);
-    private static readonly string PublicKey = RecoveryKey.PublicKeyOf(PrivateKey);
+    private static readonly string PublicKey = RecoveryKey.DerivePublicKey(PrivateKey);
 
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory();
     private readonly Channel<BackupPlace> _opened = Channel.CreateUnbounded<BackupPlace>();
@@ -193,7 +193,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
     [Fact]
     public async Task Restore_does_not_bring_back_a_replaced_recovery_key()
     {
-        await SetRecoveryKeyAsync(RecoveryKey.PublicKeyOf(SHA256.HashData("leaked"u8)));
+        await SetRecoveryKeyAsync(RecoveryKey.DerivePublicKey(SHA256.HashData("leaked"u8)));
         using var archive = new MemoryStream(await _server.SaveAsync(Management));
         await SetRecoveryKeyAsync(PublicKey);
 
@@ -369,7 +369,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
             seams =>
                 seams with
                 {
-                    BackupStoreOf = Open,
+                    CreateBackupStore = Open,
                     CAKey = caKey,
                     Entropy = new SystemEntropy(),
                     MakeReport = static (_, _) => new(new AgentReport()),
@@ -381,7 +381,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
     private IBackupStore Open(BackupPlace place)
     {
         _opened.Writer.TryWrite(place);
-        return BackupStores.Of(place);
+        return BackupStores.Create(place);
     }
 
     private async Task<BackupPlace> NextOpenedAsync()

@@ -176,7 +176,7 @@ public sealed partial class MachineTests
 
     private async Task<string> InviteAsync()
     {
-        var token = MachineTokens.OfJoin(
+        var token = MachineTokens.CreateJoinToken(
             "44444444-2222-4333-8444-555555555555",
             isServer: false,
             GoDuration.FromSeconds(3600)

@@ -305,14 +305,14 @@ public sealed partial class MachineTests : IAsyncLifetime
     public void Join_token_stores_its_maximum_number_of_joins(bool isServer, int? count, int expected) =>
         Assert.Equal(
             expected,
-            MachineTokens.CountOf(MachineTokens.OfJoin(ForServers, isServer, default, count), isServer)
+            MachineTokens.ReadCount(MachineTokens.CreateJoinToken(ForServers, isServer, default, count), isServer)
         );
 
     [Fact]
     [FuzzTarget(typeof(JoinToken))]
     public void Broken_join_token_is_rejected()
     {
-        var text = $"praetor1+client+dc1+{ForClients}+{JoinToken.PinOf("")}+10.0.0.1:8300+[::1]:8300";
+        var text = $"praetor1+client+dc1+{ForClients}+{JoinToken.ComputePin("")}+10.0.0.1:8300+[::1]:8300";
         Assert.Equal(text, JoinToken.Parse(text)?.Text);
         DecoderFuzz.RunTexts([text], static broken => JoinToken.Parse(broken) is not null);
     }
@@ -333,7 +333,7 @@ public sealed partial class MachineTests : IAsyncLifetime
         );
         foreach (var secret in new[] { ForClients, ForServers })
         {
-            var token = MachineTokens.OfJoin(secret, secret == ForServers, GoDuration.FromSeconds(3600));
+            var token = MachineTokens.CreateJoinToken(secret, secret == ForServers, GoDuration.FromSeconds(3600));
             await _server.CallAsync(
                 AclMethods.TokenSet,
                 new()

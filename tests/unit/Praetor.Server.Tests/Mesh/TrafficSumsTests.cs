@@ -24,7 +24,7 @@ public sealed class TrafficSumsTests
     public void A_call_that_both_ends_have_counted_counts_once()
     {
         var edge = Assert.Single(
-            SumsOf(
+            ComputeSums(
                 "",
                 Sent,
                 Sent,
@@ -54,7 +54,7 @@ public sealed class TrafficSumsTests
     [Fact]
     public void Cancelled_request_counts_as_allowed_but_not_toward_the_request_rate()
     {
-        var edge = Assert.Single(SumsOf("", Received with { Outcome = CallOutcomes.Cancelled }));
+        var edge = Assert.Single(ComputeSums("", Received with { Outcome = CallOutcomes.Cancelled }));
 
         Assert.Equal((0, 0, 10), (edge.Rate, edge.FailedRate, edge.Allowed?.Count));
     }
@@ -74,9 +74,9 @@ public sealed class TrafficSumsTests
             }
         );
 
-        Assert.Equal(20, SumsOf("", fast, slow, inbound, impossible)[0].MeanMilliseconds);
-        Assert.Equal(7, SumsOf("", Sent, inbound)[0].MeanMilliseconds);
-        Assert.Equal(0, SumsOf("", Sent, Received)[0].MeanMilliseconds);
+        Assert.Equal(20, ComputeSums("", fast, slow, inbound, impossible)[0].MeanMilliseconds);
+        Assert.Equal(7, ComputeSums("", Sent, inbound)[0].MeanMilliseconds);
+        Assert.Equal(0, ComputeSums("", Sent, Received)[0].MeanMilliseconds);
     }
 
     [Theory]
@@ -94,7 +94,7 @@ public sealed class TrafficSumsTests
     {
         var failure = Sent with { Outcome = CallOutcomes.Failed, LastError = "refused", LastSeconds = failed };
 
-        var edge = Assert.Single(SumsOf(policy, failure, Sent with { LastSeconds = passed }));
+        var edge = Assert.Single(ComputeSums(policy, failure, Sent with { LastSeconds = passed }));
 
         Assert.Equal((error, isLast), (edge.LastError.Split(' ')[0], edge.LastCallFailed));
     }
@@ -103,7 +103,7 @@ public sealed class TrafficSumsTests
     public void Impossible_numbers_do_not_reach_a_reader()
     {
         var edge = Assert.Single(
-            SumsOf(
+            ComputeSums(
                 "",
                 Received with
                 {
@@ -136,7 +136,7 @@ public sealed class TrafficSumsTests
     [InlineData("""service "api" { policy = "deny", intentions = "read" }""")]
     [InlineData("""service "api" { policy = "read", intentions = "deny" }""")]
     public void Reading_traffic_needs_read_permission_on_both_services_and_on_the_intentions(string policy) =>
-        Assert.Empty(SumsOf(policy, Sent, Received));
+        Assert.Empty(ComputeSums(policy, Sent, Received));
 
     [Theory]
     [InlineData(ServiceKinds.ConnectProxy, "web", "", true)]
@@ -181,7 +181,7 @@ public sealed class TrafficSumsTests
             Traffic = [Received with { LinkedService = "api", Outcome = CallOutcomes.Failed }],
         };
 
-        var edge = Assert.Single(TrafficSums.Of([source, gateway], CreatePermissions(""), Now));
+        var edge = Assert.Single(TrafficSums.SumByEdge([source, gateway], CreatePermissions(""), Now));
 
         Assert.Equal(("web", "api", 2, 2), (edge.Source, edge.Destination, edge.Rate, edge.FailedRate));
     }
@@ -189,9 +189,9 @@ public sealed class TrafficSumsTests
     [Fact]
     public void Connections_are_unconfirmed_until_the_destination_counts_them()
     {
-        Assert.True(SumsOf("", Sent)[0].IsUnconfirmed);
-        Assert.False(SumsOf("", Sent, Received)[0].IsUnconfirmed);
-        Assert.False(SumsOf("", Sent with { Milliseconds = 1 })[0].IsUnconfirmed);
+        Assert.True(ComputeSums("", Sent)[0].IsUnconfirmed);
+        Assert.False(ComputeSums("", Sent, Received)[0].IsUnconfirmed);
+        Assert.False(ComputeSums("", Sent with { Milliseconds = 1 })[0].IsUnconfirmed);
     }
 
     [Theory]
@@ -206,7 +206,7 @@ public sealed class TrafficSumsTests
     {
         var count = Sent with { Service = "", Outcome = CallOutcomes.Failed, Failure = failure };
 
-        var edges = SumsOf("", count with { SinceMilliseconds = since });
+        var edges = ComputeSums("", count with { SinceMilliseconds = since });
 
         Assert.Equal(isKept ? [true] : [], edges.Select(static it => it.HasNoRoute));
     }
@@ -217,7 +217,7 @@ public sealed class TrafficSumsTests
         return new Authorizer(new RuleSet(rules, allowsByDefault: true), "a");
     }
 
-    private static List<EdgeTraffic> SumsOf(string policy, params CallCount[] counts)
+    private static List<EdgeTraffic> ComputeSums(string policy, params CallCount[] counts)
     {
         var proxies =
             from count in counts
@@ -231,6 +231,6 @@ public sealed class TrafficSumsTests
             {
                 Traffic = TrafficSums.Filter(proxy, registered, static _ => false),
             };
-        return TrafficSums.Of(proxies, CreatePermissions(policy), Now);
+        return TrafficSums.SumByEdge(proxies, CreatePermissions(policy), Now);
     }
 }

@@ -171,16 +171,16 @@ public sealed class ImportPlanTests
         }
 
         var quota = new ImportQuota("b", addressesMax: 2);
-        Import("web-proxy", ProxyOf("web"));
+        Import("web-proxy", BuildProxy("web"));
         Assert.Null(GetRejection("db"));
-        Import("db-proxy", ProxyOf("db"));
+        Import("db-proxy", BuildProxy("db"));
 
         Assert.Equal("the peer has used 2 virtual addresses", GetRejection("third"));
         Assert.Null(GetRejection("web"));
         Assert.True(Admits(quota, "plain"));
 
         string? GetRejection(string name) =>
-            quota.Admit(_store.View(), $"{name}-proxy", ImportRules.Rewritten("b", [ProxyOf(name)]));
+            quota.Admit(_store.View(), $"{name}-proxy", ImportRules.Rewritten("b", [BuildProxy(name)]));
     }
 
     internal static CheckServiceNode Instance(
@@ -227,7 +227,7 @@ public sealed class ImportPlanTests
         }
     }
 
-    private static CheckServiceNode ProxyOf(string name) =>
+    private static CheckServiceNode BuildProxy(string name) =>
         Instance("n1", $"{name}-proxy") with
         {
             Service = new()

@@ -17,15 +17,15 @@ internal sealed record RecordedMessage(int AfterMs, bool IsOfDialer, byte[] Byte
 /// <summary>Reads the recordings of peerings' streams.</summary>
 internal static class RecordedStream
 {
-    public static IReadOnlyList<JsonElement> Calls { get; } = RowsOf("peerstream");
+    public static IReadOnlyList<JsonElement> Calls { get; } = ReadRows("peerstream");
 
     /// <summary>Those in which the recorder has played the dialer.</summary>
-    public static IReadOnlyList<JsonElement> Rejections { get; } = RowsOf("peerstream-errors");
+    public static IReadOnlyList<JsonElement> Rejections { get; } = ReadRows("peerstream-errors");
 
     public static bool IsStream(JsonElement row) =>
         row.Text("method").EndsWith("StreamResources", StringComparison.Ordinal);
 
-    public static List<RecordedMessage> MessagesOf(JsonElement call) =>
+    public static List<RecordedMessage> ReadMessages(JsonElement call) =>
         [
             .. from it in call.GetProperty("messages").EnumerateArray()
             select new RecordedMessage(
@@ -37,6 +37,6 @@ internal static class RecordedStream
 
     public static string Text(this JsonElement element, string name) => element.GetProperty(name).GetString() ?? "";
 
-    private static List<JsonElement> RowsOf(string name) =>
+    private static List<JsonElement> ReadRows(string name) =>
         [.. File.ReadLines($"Captures/{name}.jsonl").Select(static line => JsonDocument.Parse(line).RootElement)];
 }

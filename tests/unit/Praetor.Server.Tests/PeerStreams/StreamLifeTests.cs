@@ -64,17 +64,17 @@ public sealed class StreamLifeTests
             await peer.ConnectAsync();
             var first = peer.Opening;
 
-            Assert.Equal(CallCode.Unknown, await EndOfAsync(first));
+            Assert.Equal(CallCode.Unknown, await DialUntilClosedAsync(first));
             await peer.PassAsync(seconds: 15);
-            Assert.Null(await EndOfAsync(first));
+            Assert.Null(await DialUntilClosedAsync(first));
             var replaced = peer.Received;
             await peer.BeAcceptedAsync();
-            Assert.Null(await EndOfAsync(peer.Opening));
+            Assert.Null(await DialUntilClosedAsync(peer.Opening));
             Assert.IsType<PeerStreamEnd>(replaced[^1]);
-            Assert.Equal(CallCode.PermissionDenied, await EndOfAsync(first));
+            Assert.Equal(CallCode.PermissionDenied, await DialUntilClosedAsync(first));
             Assert.Equal("ACTIVE", (await peer.PeeringAsync()).State);
 
-            async Task<CallCode?> EndOfAsync(PeerOpen open)
+            async Task<CallCode?> DialUntilClosedAsync(PeerOpen open)
             {
                 await peer.DialAsync(open);
                 await peer.PassAsync(seconds: 4);

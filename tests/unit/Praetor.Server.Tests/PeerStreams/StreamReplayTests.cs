@@ -35,14 +35,14 @@ public sealed class StreamReplayTests
             isDialer,
             async peer =>
             {
-                var recorded = RecordedStream.MessagesOf(RecordedStream.Calls[1]);
-                foreach (var (_, text) in ActionsOf(RecordedStream.Calls[0]))
+                var recorded = RecordedStream.ReadMessages(RecordedStream.Calls[1]);
+                foreach (var (_, text) in ReadActions(RecordedStream.Calls[0]))
                 {
                     await DoAsync(peer, text, isDialer);
                 }
 
                 var (began, played) = (await OpenAsync(peer, recorded, isDialer), 1);
-                foreach (var (at, text) in ActionsOf(RecordedStream.Calls[1]).Append((46_000, "the end")))
+                foreach (var (at, text) in ReadActions(RecordedStream.Calls[1]).Append((46_000, "the end")))
                 {
                     for (; played < recorded.Count && recorded[played].AfterMs < at; played++)
                     {
@@ -72,7 +72,7 @@ public sealed class StreamReplayTests
             isDialer,
             async peer =>
             {
-                var recorded = RecordedStream.MessagesOf(RecordedStream.Calls[call]);
+                var recorded = RecordedStream.ReadMessages(RecordedStream.Calls[call]);
                 await OpenAsync(peer, recorded, isDialer);
                 await peer.SendAsync(
                     recorded[1..].Where(it => it.IsOfDialer != isDialer).Select(static it => it.Message)
@@ -100,10 +100,10 @@ public sealed class StreamReplayTests
         {
             await peer.BeAcceptedAsync();
             var rows = RecordedStream.Rejections.Where(RecordedStream.IsStream).ToList();
-            var good = (PeerOpen)RequestsOf(rows[5])[0];
+            var good = (PeerOpen)ReadRequests(rows[5])[0];
             foreach (var row in rows)
             {
-                await peer.DialAsync([.. RequestsOf(row).Select(it => it is PeerOpen open ? Own(open) : it)]);
+                await peer.DialAsync([.. ReadRequests(row).Select(it => it is PeerOpen open ? Own(open) : it)]);
                 await peer.PassAsync(seconds: 1);
 
                 var responses = row.GetProperty("responses")
@@ -145,7 +145,7 @@ public sealed class StreamReplayTests
             [
                 .. RecordedStream
                     .Calls.Where(RecordedStream.IsStream)
-                    .SelectMany(RecordedStream.MessagesOf)
+                    .SelectMany(RecordedStream.ReadMessages)
                     .Where(static it => it.Message is not PeerRequest { Nonce.Length: > 0 })
                     .Select(static it => it.Bytes),
             ],
@@ -184,7 +184,7 @@ public sealed class StreamReplayTests
         return peer.Now;
     }
 
-    private static IEnumerable<(int At, string Text)> ActionsOf(JsonElement call) =>
+    private static IEnumerable<(int At, string Text)> ReadActions(JsonElement call) =>
         call.GetProperty("did")
             .EnumerateArray()
             .Select(static it => (it.GetProperty("afterMs").GetInt32(), it.Text("did")));
@@ -298,7 +298,7 @@ public sealed class StreamReplayTests
         return kept.OrderBy(static it => it.Response.Id, StringComparer.Ordinal);
     }
 
-    private static List<PeerMessage> RequestsOf(JsonElement row) =>
+    private static List<PeerMessage> ReadRequests(JsonElement row) =>
         [
             .. row.GetProperty("requestHex")
                 .EnumerateArray()

@@ -21,7 +21,7 @@ public sealed class UntrustedPeerTests
     private static readonly NodeService Service = Web.Service!; // Instance makes one.
 
     private static readonly PeeringTrustBundle Bundle = RecordedStream
-        .MessagesOf(RecordedStream.Calls[1])
+        .ReadMessages(RecordedStream.Calls[1])
         .Select(static it => (it.Message as PeerResponse)?.Resource)
         .OfType<RootsResource>()
         .First()

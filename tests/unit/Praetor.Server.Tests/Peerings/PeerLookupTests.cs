@@ -52,8 +52,8 @@ public sealed class PeerLookupTests
     {
         var exports = new Exports(_store.View(), null, "dc1");
 
-        Assert.Equal("web", Assert.Single(exports.TargetsOf("web")).Service);
-        Assert.Same(exports.TargetsOf("web"), exports.TargetsOf("web"));
+        Assert.Equal("web", Assert.Single(exports.GetTargets("web")).Service);
+        Assert.Same(exports.GetTargets("web"), exports.GetTargets("web"));
     }
 
     [Fact]

@@ -61,9 +61,9 @@ public sealed class PreparedQueryEndpointTests
     )
     {
         var network = new SilentTransport(new IPEndPoint(IPAddress.Loopback, 8302));
-        var wan = PoolOf("alpha.dc1", network);
+        var wan = CreatePool("alpha.dc1", network);
         var elsewhere = new OtherDatacenters();
-        await using var server = await RunningServer.StartAsync(PoolOf("alpha", null), wan, remote: elsewhere);
+        await using var server = await RunningServer.StartAsync(CreatePool("alpha", null), wan, remote: elsewhere);
         network.Deliver(MemberPackets.Alive("beta.dc2", "127.0.0.2", RunningServer.Tags("dc2"), 1));
         network.Deliver(MemberPackets.Alive("gamma.dc3", "127.0.0.3", RunningServer.Tags("dc3"), 1));
         while (wan.View.Members.Length < 3)
@@ -114,8 +114,8 @@ public sealed class PreparedQueryEndpointTests
         );
     }
 
-    private static GossipPool PoolOf(string name, SilentTransport? network) =>
-        LonePool.Of(name, RunningServer.Tags("dc1"), TimeProvider.System, null, network);
+    private static GossipPool CreatePool(string name, SilentTransport? network) =>
+        LonePool.Create(name, RunningServer.Tags("dc1"), TimeProvider.System, null, network);
 
     private static PreparedQuery Query(string name) =>
         new()

@@ -63,7 +63,7 @@ public sealed class RaftPeersPlanTests
     public void Two_servers_with_the_same_ID_change_nothing_and_both_are_named()
     {
         GossipServer[] members = [Member("a", 1), Member("x", 8, id: "new"), Member("y", 9, id: "new")];
-        var plan = RaftPeersPlan.Of(Group, members, members, Id("a"));
+        var plan = RaftPeersPlan.Compute(Group, members, members, Id("a"));
 
         Assert.Empty(plan.Changes);
         Assert.Contains("Member 'x (new at 10.0.0.8:8300)' has conflicting node ID with member 'y", plan.Conflicts[0]);
@@ -73,7 +73,7 @@ public sealed class RaftPeersPlanTests
     public void Two_servers_with_bootstrap_are_not_joined()
     {
         GossipServer[] members = [Member("a", 1, bootstrap: true), Member("d", 4, bootstrap: true)];
-        var plan = RaftPeersPlan.Of(Group, members, members, Id("a"));
+        var plan = RaftPeersPlan.Compute(Group, members, members, Id("a"));
 
         Assert.Empty(plan.Changes);
         Assert.StartsWith("Two nodes are in bootstrap mode.", Assert.Single(plan.Conflicts), StringComparison.Ordinal);
@@ -81,7 +81,7 @@ public sealed class RaftPeersPlanTests
 
     private static IEnumerable<(RaftServer, bool)> Plan(params IReadOnlyList<GossipServer> members)
     {
-        var plan = RaftPeersPlan.Of(Group, members, members, Id("a"));
+        var plan = RaftPeersPlan.Compute(Group, members, members, Id("a"));
         Assert.Empty(plan.Conflicts);
         return plan.Changes.Select(static it => (it.Server, it.IsRemoval));
     }

@@ -33,10 +33,10 @@ public sealed class RepeatedContentTests
                 : (Service(TxnVerb.Set, Web), Service(TxnVerb.Get, new NodeService { ID = "WEB" }));
         var rejection = $"Transaction reads the same {kind} too often";
 
-        Assert.Equal(rejection, await ErrorOfAsync(server, [set, .. Enumerable.Repeat(get, 8)]));
-        Assert.Null(await ErrorOfAsync(server, [set, get, get]));
-        Assert.Equal(rejection, await ErrorOfAsync(server, [.. Enumerable.Repeat(get, 8)]));
-        Assert.Null(await ErrorOfAsync(server, [get, get]));
+        Assert.Equal(rejection, await ApplyForErrorAsync(server, [set, .. Enumerable.Repeat(get, 8)]));
+        Assert.Null(await ApplyForErrorAsync(server, [set, get, get]));
+        Assert.Equal(rejection, await ApplyForErrorAsync(server, [.. Enumerable.Repeat(get, 8)]));
+        Assert.Null(await ApplyForErrorAsync(server, [get, get]));
     }
 
     /// <summary>
@@ -58,7 +58,7 @@ public sealed class RepeatedContentTests
         var set = new TxnCheckOp { Verb = TxnVerb.Set, Check = check };
         var again = new TxnOp { Check = set with { Verb = verb } };
 
-        var error = await ErrorOfAsync(server, [new TxnOp { Check = set }, .. Enumerable.Repeat(again, 8)]);
+        var error = await ApplyForErrorAsync(server, [new TxnOp { Check = set }, .. Enumerable.Repeat(again, 8)]);
 
         Assert.Equal("Transaction reads the same records too often", error);
     }
@@ -108,6 +108,6 @@ public sealed class RepeatedContentTests
             },
         };
 
-    private static async Task<string?> ErrorOfAsync(RunningServer server, TxnOp[] operations) =>
+    private static async Task<string?> ApplyForErrorAsync(RunningServer server, TxnOp[] operations) =>
         (await server.CallAsync(TxnMethods.Apply, new TxnRequest { Ops = operations })).Errors?.Single().What;
 }

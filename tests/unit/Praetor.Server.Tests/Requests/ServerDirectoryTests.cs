@@ -28,7 +28,7 @@ public sealed class ServerDirectoryTests
             await members[0].StopAsync();
             await pools.UntilAsync(
                 "the first has failed",
-                () => members[2].StatusOf(members[0]) == MemberStatus.Failed
+                () => members[2].FindStatus(members[0]) == MemberStatus.Failed
             );
 
             var found = new ServerDirectory(members[2].Pool, wan: null, "dc1").Find(ServerAt(members[0]));
@@ -78,7 +78,7 @@ public sealed class ServerDirectoryTests
             await far.JoinAsync(own);
             await pools.UntilAsync("it has joined", () => own.Alive == 2);
             await far.StopAsync();
-            await pools.UntilAsync("it has failed", () => own.StatusOf(far) == MemberStatus.Failed);
+            await pools.UntilAsync("it has failed", () => own.FindStatus(far) == MemberStatus.Failed);
             var directory = new ServerDirectory(own.Pool, own.Pool, "dc1");
             Assert.Single(directory.GetServers("dc2"));
             // Bug: the leader did not probe an external service that had taken the failed server's address.
@@ -110,7 +110,7 @@ public sealed class ServerDirectoryTests
             await pools.UntilAsync("the old server has joined", () => own.Alive == 2);
             var peers = isPeer ? new ServerConfiguration([ServerAt(old)]) : ServerConfiguration.Empty;
             await old.Pool.LeaveAsync(CancellationToken.None);
-            await pools.UntilAsync("the old server has left", () => own.StatusOf(old) == MemberStatus.Left);
+            await pools.UntilAsync("the old server has left", () => own.FindStatus(old) == MemberStatus.Left);
 
             var directory = new ServerDirectory(own.Pool, wan: null, "dc1") { RaftPeers = () => peers };
 

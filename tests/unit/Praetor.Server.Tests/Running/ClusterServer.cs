@@ -87,7 +87,7 @@ internal sealed class ClusterServer : IAsyncDisposable
     {
         Options = options;
         _stopping = _stop.Token;
-        _lan = LonePool.Of(options.Name, options.Tags, TimeProvider.System, keys: null, Network);
+        _lan = LonePool.Create(options.Name, options.Tags, TimeProvider.System, keys: null, Network);
         _server = new PraetorServer(
             new ServerSettings
             {

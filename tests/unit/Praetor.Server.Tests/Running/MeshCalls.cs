@@ -19,7 +19,7 @@ internal static class MeshCalls
             : throw new InvalidOperationException(fault);
     }
 
-    public static NodeService ProxyOf(string service) =>
+    public static NodeService BuildProxy(string service) =>
         new()
         {
             Kind = ServiceKinds.ConnectProxy,

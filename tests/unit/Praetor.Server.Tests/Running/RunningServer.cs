@@ -55,7 +55,7 @@ internal sealed class RunningServer : IAsyncDisposable
     )
     {
         var time = world ?? TimeProvider.System;
-        Lan = lan ?? LonePool.Of("alpha", Tags("dc1"), time);
+        Lan = lan ?? LonePool.Create("alpha", Tags("dc1"), time);
         _wan = wan;
         _server = new PraetorServer(
             settings,
@@ -149,7 +149,7 @@ internal sealed class RunningServer : IAsyncDisposable
     {
         var tags = Tags("dc1");
         tags["build"] = "1.16.4:f8cda0a9";
-        return StartAsync(LonePool.Of("alpha", tags, TimeProvider.System), wan: null, settings: settings);
+        return StartAsync(LonePool.Create("alpha", tags, TimeProvider.System), wan: null, settings: settings);
     }
 
     /// <summary>Starts one with a gossip key, and with seams of a test's making.</summary>
@@ -158,7 +158,7 @@ internal sealed class RunningServer : IAsyncDisposable
         Func<ServerSeams, ServerSeams> changed
     )
     {
-        var lan = LonePool.Of("alpha", Tags("dc1"), TimeProvider.System, Keyring.Create(new byte[32], []).Ring);
+        var lan = LonePool.Create("alpha", Tags("dc1"), TimeProvider.System, Keyring.Create(new byte[32], []).Ring);
         var server = new RunningServer(settings, static () => [], lan, changed: changed);
         await server.StartAsync();
         return server;
@@ -186,7 +186,7 @@ internal sealed class RunningServer : IAsyncDisposable
         var server = new RunningServer(
             settings,
             static () => [],
-            LonePool.Of("alpha", tags, world),
+            LonePool.Create("alpha", tags, world),
             loggers: loggers,
             world: world,
             changed: it => it with { Peers = peers, Meters = meters }

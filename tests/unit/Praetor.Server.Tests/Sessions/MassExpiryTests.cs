@@ -55,7 +55,7 @@ public sealed class MassExpiryTests
                     await Task.Delay(TimeSpan.FromMilliseconds(1), _world);
                 }
 
-                var confirmed = (await Task.WhenAll(renewals)).SelectMany(IdsOf).Order(StringComparer.Ordinal).ToList();
+                var confirmed = (await Task.WhenAll(renewals)).SelectMany(ListIds).Order(StringComparer.Ordinal).ToList();
                 await Task.Delay(Lifetime / 2, _world);
 
                 Assert.InRange(confirmed.Count, 1, Count - 1);
@@ -81,8 +81,8 @@ public sealed class MassExpiryTests
         );
 
     private static async Task<IEnumerable<string>> ListAsync(RunningServer server) =>
-        IdsOf(await server.CallAsync(SessionMethods.List, new SessionSpecificRequest()));
+        ListIds(await server.CallAsync(SessionMethods.List, new SessionSpecificRequest()));
 
-    private static IEnumerable<string> IdsOf(IndexedSessions reply) =>
+    private static IEnumerable<string> ListIds(IndexedSessions reply) =>
         (reply.Sessions ?? []).Select(static it => it.ID);
 }

@@ -18,7 +18,7 @@ public sealed class SerfHealthWaitTests
             new DeregisterRequest { Node = "alpha", CheckID = "serfHealth" }
         );
 
-        Assert.NotEmpty(await server.CallAsync(SessionMethods.Apply, SessionOf("alpha")));
+        Assert.NotEmpty(await server.CallAsync(SessionMethods.Apply, BuildSession("alpha")));
     }
 
     [Fact]
@@ -27,12 +27,12 @@ public sealed class SerfHealthWaitTests
         await using var server = await RunningServer.StartAsync();
         await server.RegisterAsync("external", "web");
 
-        var result = await server.TryAsync(SessionMethods.Apply, SessionOf("external"));
+        var result = await server.TryAsync(SessionMethods.Apply, BuildSession("external"));
 
         Assert.Equal("apply failed: Missing check 'serfHealth' registration", result.Error?.Text);
     }
 
-    private static SessionRequest SessionOf(string node) =>
+    private static SessionRequest BuildSession(string node) =>
         new()
         {
             Op = SessionOp.Create,

@@ -10,7 +10,7 @@ namespace Praetor.Server.Tests.Snapshots;
 /// <summary>A new setting or record needs a row in <see cref="RestoreRules"/> and in the guide.</summary>
 public sealed partial class RestoreRulesTests
 {
-    private static readonly string Guide = File.ReadAllText(ReferencePage.PathOf("../howto/take-backups.md"))
+    private static readonly string Guide = File.ReadAllText(ReferencePage.GetPath("../howto/take-backups.md"))
         .Split("\n## ")
         .Single(static it => it.StartsWith("What survives a restore", StringComparison.Ordinal));
 
@@ -50,7 +50,7 @@ public sealed partial class RestoreRulesTests
     private static IEnumerable<string> Search(Regex pattern, params string[] projects) =>
         from project in projects
         from file in Directory.EnumerateFiles(
-            ReferencePage.PathOf($"../../src/{project}"),
+            ReferencePage.GetPath($"../../src/{project}"),
             "*.cs",
             SearchOption.AllDirectories
         )

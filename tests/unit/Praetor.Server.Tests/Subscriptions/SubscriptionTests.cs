@@ -164,7 +164,7 @@ public sealed class SubscriptionTests
         await server.RegisterAsync("n1", "web");
         await server.RegisterAsync("n2", "other");
         Assert.True(await events.MoveNextAsync());
-        var last = CurrentOf(events);
+        var last = TrackCurrent(events);
 
         var next = NextAsync(events);
         GC.Collect();
@@ -176,7 +176,7 @@ public sealed class SubscriptionTests
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static WeakReference CurrentOf(IAsyncEnumerator<SubscriptionEvent> events) => new(events.Current);
+    private static WeakReference TrackCurrent(IAsyncEnumerator<SubscriptionEvent> events) => new(events.Current);
 
     private static Task RegisterProxyAsync(RunningServer server, string destination) =>
         server.CallAsync(

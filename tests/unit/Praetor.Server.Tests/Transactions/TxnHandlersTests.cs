@@ -13,16 +13,16 @@ public sealed class TxnHandlersTests
     {
         const ulong Rounds = 100;
         await using var server = await RunningServer.StartAsync();
-        var before = IndexOf(await ApplyAsync(server, Kv(KvOp.Set, "a")));
+        var before = GetModifyIndex(await ApplyAsync(server, Kv(KvOp.Set, "a")));
         for (var round = 0ul; round < Rounds; round++)
         {
-            Assert.Equal(before, IndexOf(await ApplyAsync(server, Kv(KvOp.GetTree, "a"))));
+            Assert.Equal(before, GetModifyIndex(await ApplyAsync(server, Kv(KvOp.GetTree, "a"))));
             Assert.Equal("no operation specified", Assert.Single((await ApplyAsync(server, new TxnOp())).Errors!).What);
             Assert.Null((await ApplyAsync(server)).Errors);
         }
 
         // A new leader writes a few entries of its own meanwhile.
-        Assert.InRange(IndexOf(await ApplyAsync(server, Kv(KvOp.Set, "b"))), before, before + Rounds);
+        Assert.InRange(GetModifyIndex(await ApplyAsync(server, Kv(KvOp.Set, "b"))), before, before + Rounds);
     }
 
     [Theory]
@@ -80,7 +80,7 @@ public sealed class TxnHandlersTests
                 .Length
         );
 
-    private static ulong IndexOf(TxnResponse response) => Assert.Single(response.Results!).KV!.ModifyIndex;
+    private static ulong GetModifyIndex(TxnResponse response) => Assert.Single(response.Results!).KV!.ModifyIndex;
 
     private static Task<TxnResponse> ApplyAsync(RunningServer server, params TxnOp[] operations) =>
         server.CallAsync(TxnMethods.Apply, new TxnRequest { Ops = operations });

@@ -235,7 +235,7 @@ public sealed class ClusterVersionTests
 
     private static Task<RunningServer> StartAsync(IDisk disk, int versionMax) =>
         RunningServer.StartAsync(
-            LonePool.Of("alpha", RunningServer.Tags("dc1"), TimeProvider.System),
+            LonePool.Create("alpha", RunningServer.Tags("dc1"), TimeProvider.System),
             wan: null,
             disk,
             settings: RunningServer.Settings with

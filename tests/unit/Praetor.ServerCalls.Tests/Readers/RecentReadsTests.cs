@@ -20,21 +20,21 @@ public sealed class RecentReadsTests
             reads.Add(read with { Client = new IPAddress(client) }, isBlocking: false);
         }
 
-        Assert.Equal((1025, false), (reads.Of(key).Readers!.Count, reads.Of(key).Complete));
-        Assert.Empty(reads.Of(key with { Name = "b" }).Readers!);
-        Assert.Empty(reads.Of(key with { IsKey = false }).Readers!);
+        Assert.Equal((1025, false), (reads.FindReaders(key).Readers!.Count, reads.FindReaders(key).Complete));
+        Assert.Empty(reads.FindReaders(key with { Name = "b" }).Readers!);
+        Assert.Empty(reads.FindReaders(key with { IsKey = false }).Readers!);
 
         // Bug: a flood of denied reads kept all others out for 15 minutes.
         clock.Advance(TimeSpan.FromSeconds(1));
         reads.Add(read with { Name = "b" }, isBlocking: false);
-        Assert.Single(reads.Of(key with { Name = "b" }).Readers!);
+        Assert.Single(reads.FindReaders(key with { Name = "b" }).Readers!);
 
         clock.Advance(TimeSpan.FromMinutes(15));
         reads.Add(read, isBlocking: false);
         reads.Add(read, isBlocking: true);
 
-        Assert.True(Assert.Single(reads.Of(key).Readers!).Blocking);
-        Assert.True(reads.Of(key).Complete);
+        Assert.True(Assert.Single(reads.FindReaders(key).Readers!).Blocking);
+        Assert.True(reads.FindReaders(key).Complete);
     }
 
     [Fact]
@@ -45,9 +45,9 @@ public sealed class RecentReadsTests
         using (reads.Hold(new(ReadSubject.Service, "web", ReaderEntry.Agent, IPAddress.Loopback)))
         {
             clock.Advance(TimeSpan.FromDays(1));
-            Assert.Single(reads.Of(new() { Name = "web" }).Readers!);
+            Assert.Single(reads.FindReaders(new() { Name = "web" }).Readers!);
         }
 
-        Assert.Empty(reads.Of(new() { Name = "web" }).Readers!);
+        Assert.Empty(reads.FindReaders(new() { Name = "web" }).Readers!);
     }
 }

@@ -39,7 +39,7 @@ public sealed class ConsulLeaderTests
 
         Write("proxy-defaults", "global", Http);
 
-        Assert.Equal("http", ProtocolOf("spare"));
+        Assert.Equal("http", ResolveProtocol("spare"));
     }
 
     /// <summary>
@@ -85,7 +85,7 @@ public sealed class ConsulLeaderTests
         restore.Read([.. records, (byte)MessageType.ConfigEntry, .. WireRecords.Encode(new ConfigEntryRequest(entry))]);
         restore.Commit();
 
-        Assert.Equal("http", ProtocolOf("web"));
+        Assert.Equal("http", ResolveProtocol("web"));
     }
 
     [Theory]
@@ -162,5 +162,5 @@ public sealed class ConsulLeaderTests
 
     private WriteOutcome Apply(ConfigEntry entry) => _state.Apply(it => it.SetConfigEntry(entry));
 
-    private string ProtocolOf(string service) => Protocols.Resolve(_state.Now.EntrySet(null).Value, service);
+    private string ResolveProtocol(string service) => Protocols.Resolve(_state.Now.EntrySet(null).Value, service);
 }

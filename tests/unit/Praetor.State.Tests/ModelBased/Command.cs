@@ -14,17 +14,17 @@ internal abstract record Command
     private static readonly string[] SessionIds = ["sa", "sb", "sc"];
     private static readonly string[] KvKeys = ["a", "a/", "a/b", "a/b/c", "a/c", "b", "ab"];
 
-    private static readonly Gen<string> Node = OneOf(NodeNames);
-    private static readonly Gen<string> ServiceId = OneOf(ServiceIds);
-    private static readonly Gen<string> CheckId = OneOf(CheckIds);
-    private static readonly Gen<string> SessionId = OneOf(SessionIds);
-    private static readonly Gen<string> Key = OneOf(KvKeys);
-    private static readonly Gen<string> Value = OneOf("1", "2");
+    private static readonly Gen<string> Node = ChooseName(NodeNames);
+    private static readonly Gen<string> ServiceId = ChooseName(ServiceIds);
+    private static readonly Gen<string> CheckId = ChooseName(CheckIds);
+    private static readonly Gen<string> SessionId = ChooseName(SessionIds);
+    private static readonly Gen<string> Key = ChooseName(KvKeys);
+    private static readonly Gen<string> Value = ChooseName("1", "2");
 
     private static readonly Gen<Command> Registers = Gen.Select(
-        Gen.Select(Node, OneOf(NodeIds), OneOf("10.0.0.1", "10.0.0.2"), Gen.Int[0, 3]),
-        Gen.Select(OneOf(ServiceNames), ServiceId, Gen.Int[1, 2], Gen.Bool),
-        Gen.Select(CheckId, OneOf(Statuses), OneOf(["", "s1", "s2"]), Gen.Bool),
+        Gen.Select(Node, ChooseName(NodeIds), ChooseName("10.0.0.1", "10.0.0.2"), Gen.Int[0, 3]),
+        Gen.Select(ChooseName(ServiceNames), ServiceId, Gen.Int[1, 2], Gen.Bool),
+        Gen.Select(CheckId, ChooseName(Statuses), ChooseName(["", "s1", "s2"]), Gen.Bool),
         (node, service, check) =>
             (Command)
                 new Register(node.Item1, node.Item2, node.Item3, SkipNodeUpdate: node.Item4 > 0)
@@ -55,7 +55,7 @@ internal abstract record Command
     private static readonly Gen<Command> SessionCreates = Gen.Select(
         SessionId,
         Node,
-        OneOf(["", "c1", "c2", "serfHealth"]),
+        ChooseName(["", "c1", "c2", "serfHealth"]),
         Gen.Bool,
         Gen.Int[-1, 70],
         (id, node, check, deletes, delay) => (Command)new SessionCreate(id, node, check, deletes, delay)
@@ -67,7 +67,7 @@ internal abstract record Command
 
     private static readonly Gen<Command> Locates = Gen.Select(
         Node,
-        OneOf("", "", "seg"),
+        ChooseName("", "", "seg"),
         Gen.Int[1, 2],
         Node,
         (node, segment, milliseconds, second) => (Command)new Locate(node, segment, milliseconds, second)
@@ -84,7 +84,7 @@ internal abstract record Command
         (2, Locates)
     ).Array[1, 80];
 
-    private static Gen<string> OneOf(params string[] names) =>
+    private static Gen<string> ChooseName(params string[] names) =>
         Gen.Int[0, names.Length - 1].Select(index => names[index]);
 }
 

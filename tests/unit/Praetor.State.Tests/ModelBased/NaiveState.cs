@@ -32,7 +32,7 @@ internal sealed class NaiveState
 
     public static bool Same(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
 
-    public ulong IndexOf(string name) => Indexes.GetValueOrDefault(name);
+    public ulong GetIndex(string name) => Indexes.GetValueOrDefault(name);
 
     /// <summary>An instance with its node and its checks, as one text that changes when any of them does.</summary>
     public string Joined(NaiveService service)
@@ -60,12 +60,12 @@ internal sealed class NaiveState
         Move("kvs", !before.Kv.SequenceEqual(Kv), index);
         foreach (var node in Nodes.Keys)
         {
-            Move($"node.{node}", before.OfNode(node) != OfNode(node), index);
+            Move($"node.{node}", before.DescribeNode(node) != DescribeNode(node), index);
         }
 
         foreach (var name in Services.Values.Select(service => service.Name.ToLowerInvariant()).Distinct())
         {
-            Move($"service.{name}", before.OfService(name) != OfService(name), index);
+            Move($"service.{name}", before.DescribeService(name) != DescribeService(name), index);
         }
     }
 
@@ -77,10 +77,10 @@ internal sealed class NaiveState
         }
     }
 
-    private string OfNode(string node) =>
+    private string DescribeNode(string node) =>
         $"{Nodes.GetValueOrDefault(node)} {string.Join(", ", Services.Values.Where(service => Same(service.Node, node)).Select(service => service.Text))}";
 
-    private string OfService(string name) => string.Join("; ", Instances(name).Select(Joined));
+    private string DescribeService(string name) => string.Join("; ", Instances(name).Select(Joined));
 }
 
 internal sealed record NaiveNode(string Name, string Id, string Address, ulong Created, ulong Modified);

@@ -38,7 +38,7 @@ internal sealed record Query(
         [
             .. KvKeys.Select(KvGet),
             .. Prefixes.Select(KvList),
-            .. Prefixes.Select(KvKeysOf),
+            .. Prefixes.Select(ListKvKeys),
             .. SessionIds.Select(SessionGet),
             .. NodeNames.Select(NodeSessions),
             .. Names.Select(Health),
@@ -49,26 +49,26 @@ internal sealed record Query(
             new(
                 "coordinates",
                 (snapshot, watch) => Reply(snapshot.Coordinates(watch), places => Join(places, Text)),
-                naive => (naive.IndexOf("coordinates"), Join(naive.Coordinates.Values, place => place.Text))
+                naive => (naive.GetIndex("coordinates"), Join(naive.Coordinates.Values, place => place.Text))
             )
             {
-                Own = naive => Index(naive.IndexOf("coordinates")),
+                Own = naive => Index(naive.GetIndex("coordinates")),
             },
             new(
                 "sessions",
                 (snapshot, watch) => Reply(snapshot.SessionList(watch), Sessions),
-                naive => (naive.IndexOf("sessions"), Join(naive.Sessions, pair => Text(pair.Key, pair.Value)))
+                naive => (naive.GetIndex("sessions"), Join(naive.Sessions, pair => Text(pair.Key, pair.Value)))
             )
             {
-                Own = naive => Index(naive.IndexOf("sessions")),
+                Own = naive => Index(naive.GetIndex("sessions")),
             },
             new(
                 "nodes",
                 (snapshot, watch) => Reply(snapshot.Nodes(watch, peer: ""), nodes => Join(nodes, Text)),
-                naive => (naive.IndexOf("nodes"), Join(naive.Nodes.Values, node => $"{node}"))
+                naive => (naive.GetIndex("nodes"), Join(naive.Nodes.Values, node => $"{node}"))
             )
             {
-                Own = naive => Index(naive.IndexOf("nodes")),
+                Own = naive => Index(naive.GetIndex("nodes")),
             },
             new(
                 "services",
@@ -76,7 +76,7 @@ internal sealed record Query(
                     Reply(snapshot.Services(watch, peer: ""), services => Join(services.Keys, name => name)),
                 naive =>
                     (
-                        naive.IndexOf("services"),
+                        naive.GetIndex("services"),
                         Join(
                             naive
                                 .Services.Values.Select(service => service.Name)
@@ -87,7 +87,7 @@ internal sealed record Query(
                     )
             )
             {
-                Own = naive => Index(naive.IndexOf("services")),
+                Own = naive => Index(naive.GetIndex("services")),
             },
             InState("any"),
             InState("critical"),
@@ -110,7 +110,7 @@ internal sealed record Query(
             naive => (ListIndex(naive, prefix), Join(Below(naive.Kv, prefix), pair => Text(pair.Key, pair.Value)))
         );
 
-    private static Query KvKeysOf(string prefix) =>
+    private static Query ListKvKeys(string prefix) =>
         new(
             $"kv {prefix}?keys&separator=/",
             (snapshot, watch) => Reply(snapshot.KvListKeys(watch, prefix, "/"), keys => Join(keys, key => $"{key}")),
@@ -140,7 +140,7 @@ internal sealed record Query(
             (snapshot, watch) =>
                 Reply(snapshot.SessionGet(watch, id), session => session is null ? "" : Text(session)),
             naive =>
-                (naive.IndexOf("sessions"), naive.Sessions.TryGetValue(id, out var session) ? Text(id, session) : "")
+                (naive.GetIndex("sessions"), naive.Sessions.TryGetValue(id, out var session) ? Text(id, session) : "")
         );
 
     private static Query NodeSessions(string node) =>
@@ -149,7 +149,7 @@ internal sealed record Query(
             (snapshot, watch) => Reply(snapshot.NodeSessions(watch, node), Sessions),
             naive =>
                 (
-                    naive.IndexOf("sessions"),
+                    naive.GetIndex("sessions"),
                     Join(
                         naive.Sessions.Where(pair => NaiveState.Same(pair.Value.Node, node)),
                         pair => Text(pair.Key, pair.Value)
@@ -166,9 +166,9 @@ internal sealed record Query(
             {
                 var instances = naive.Instances(service);
                 var index =
-                    instances.Count > 0 ? naive.IndexOf("service." + NaiveState.Id(service))
+                    instances.Count > 0 ? naive.GetIndex("service." + NaiveState.Id(service))
                     : naive.Indexes.TryGetValue("service_last_extinction", out var extinction) ? extinction
-                    : Tables.Max(naive.IndexOf);
+                    : Tables.Max(naive.GetIndex);
                 return (index, Join(instances, naive.Joined));
             }
         )
@@ -177,8 +177,8 @@ internal sealed record Query(
             naive =>
                 Index(
                     naive.Instances(service).Count > 0
-                        ? naive.IndexOf("service." + NaiveState.Id(service))
-                        : naive.IndexOf("service_last_extinction")
+                        ? naive.GetIndex("service." + NaiveState.Id(service))
+                        : naive.GetIndex("service_last_extinction")
                 ),
         };
 
@@ -188,7 +188,7 @@ internal sealed record Query(
             (snapshot, watch) => Reply(snapshot.ServiceChecks(watch, service, peer: ""), Checks),
             naive =>
                 (
-                    naive.IndexOf("checks"),
+                    naive.GetIndex("checks"),
                     Join(
                         naive.Checks.Values.Where(check => NaiveState.Same(check.ServiceName, service)),
                         check => $"{check}"
@@ -207,17 +207,17 @@ internal sealed record Query(
             naive =>
                 naive.Nodes.TryGetValue(NaiveState.Id(node), out var found)
                     ? (
-                        naive.IndexOf("node." + NaiveState.Id(node)),
+                        naive.GetIndex("node." + NaiveState.Id(node)),
                         $"{found} {Join(naive.Services.Values.Where(service => NaiveState.Same(service.Node, node)), service => service.Text)}"
                     )
-                    : (naive.IndexOf("node_last_extinction"), "")
+                    : (naive.GetIndex("node_last_extinction"), "")
         )
         {
             Own = naive =>
                 Index(
                     naive.Nodes.ContainsKey(NaiveState.Id(node))
-                        ? naive.IndexOf("node." + NaiveState.Id(node))
-                        : naive.IndexOf("node_last_extinction")
+                        ? naive.GetIndex("node." + NaiveState.Id(node))
+                        : naive.GetIndex("node_last_extinction")
                 ),
         };
 
@@ -227,7 +227,7 @@ internal sealed record Query(
             (snapshot, watch) => Reply(snapshot.NodeChecks(watch, node, peer: ""), Checks),
             naive =>
                 (
-                    naive.IndexOf("checks"),
+                    naive.GetIndex("checks"),
                     Join(naive.Checks.Values.Where(check => NaiveState.Same(check.Node, node)), check => $"{check}")
                 )
         );
@@ -236,14 +236,14 @@ internal sealed record Query(
         new(
             $"coordinates of {node}",
             (snapshot, watch) => Reply(snapshot.NodeCoordinates(watch, node), places => Join(places, Text)),
-            naive => (naive.IndexOf("coordinates"), Join(OfNode(naive, node), place => place.Text))
+            naive => (naive.GetIndex("coordinates"), Join(ListNodeCoordinates(naive, node), place => place.Text))
         )
         {
             Own = // The same place written again wakes those who wait for it: the index says that it is fresh.
-            naive => Join(OfNode(naive, node), place => $"{place}"),
+            naive => Join(ListNodeCoordinates(naive, node), place => $"{place}"),
         };
 
-    private static IEnumerable<NaiveCoordinate> OfNode(NaiveState naive, string node) =>
+    private static IEnumerable<NaiveCoordinate> ListNodeCoordinates(NaiveState naive, string node) =>
         naive.Coordinates.Values.Where(place => NaiveState.Same(place.Node, node));
 
     private static Query InState(string status) =>
@@ -252,7 +252,7 @@ internal sealed record Query(
             (snapshot, watch) => Reply(snapshot.ChecksInState(watch, status, peer: ""), Checks),
             naive =>
                 (
-                    naive.IndexOf("checks"),
+                    naive.GetIndex("checks"),
                     Join(
                         naive.Checks.Values.Where(check => status == "any" || check.Status == status),
                         check => $"{check}"
@@ -260,7 +260,7 @@ internal sealed record Query(
                 )
         );
 
-    private static ulong KvTable(NaiveState naive) => Math.Max(naive.IndexOf("kvs"), naive.IndexOf("tombstones"));
+    private static ulong KvTable(NaiveState naive) => Math.Max(naive.GetIndex("kvs"), naive.GetIndex("tombstones"));
 
     private static ulong ListIndex(NaiveState naive, string prefix)
     {

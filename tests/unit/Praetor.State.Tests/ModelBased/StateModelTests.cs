@@ -148,7 +148,7 @@ public sealed class StateModelTests
         switch (command)
         {
             case Register register:
-                return transaction.EnsureRegistration(RequestOf(register));
+                return transaction.EnsureRegistration(ToRequest(register));
             case Deregister of:
                 transaction.Deregister(
                     new DeregisterRequest
@@ -160,14 +160,14 @@ public sealed class StateModelTests
                 );
                 return WriteOutcome.Done;
             case SessionCreate create:
-                return transaction.SessionCreate(SessionOf(create));
+                return transaction.SessionCreate(ToSession(create));
             case SessionDestroy destroy:
                 transaction.SessionDestroy(destroy.Id);
                 return WriteOutcome.Done;
             case Locate locate:
                 transaction.UpdateCoordinates([
-                    PlaceOf(locate.Node, locate.Segment, locate),
-                    PlaceOf(locate.Second, "", locate),
+                    BuildCoordinate(locate.Node, locate.Segment, locate),
+                    BuildCoordinate(locate.Second, "", locate),
                 ]);
                 return WriteOutcome.Done;
             case Reap reap:
@@ -214,7 +214,7 @@ public sealed class StateModelTests
         }
     }
 
-    private static RegisterRequest RequestOf(Register register) =>
+    private static RegisterRequest ToRequest(Register register) =>
         new()
         {
             Node = register.Node,
@@ -239,7 +239,7 @@ public sealed class StateModelTests
                 : null,
         };
 
-    private static Coordinate PlaceOf(string node, string segment, Locate locate) =>
+    private static Coordinate BuildCoordinate(string node, string segment, Locate locate) =>
         new()
         {
             Node = node,
@@ -247,7 +247,7 @@ public sealed class StateModelTests
             Coord = new NetworkCoordinate { Height = locate.Milliseconds },
         };
 
-    private static Session SessionOf(SessionCreate create) =>
+    private static Session ToSession(SessionCreate create) =>
         new()
         {
             ID = create.Id,

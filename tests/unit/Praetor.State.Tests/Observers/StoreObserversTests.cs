@@ -66,10 +66,10 @@ public sealed class StoreObserversTests
             StateVersion version,
             IReadOnlyList<RecordWrite<T>> changes,
             StateChange? whole
-        ) => Seen.AddRange(changes.Select(change => $"{index}: {NameOf(change.Before)}>{NameOf(change.After)}"));
+        ) => Seen.AddRange(changes.Select(change => $"{index}: {GetName(change.Before)}>{GetName(change.After)}"));
 
         public void Replaced() => Seen.Add("replaced");
 
-        private string NameOf(T? record) => record is null ? "" : nameOf(record);
+        private string GetName(T? record) => record is null ? "" : nameOf(record);
     }
 }

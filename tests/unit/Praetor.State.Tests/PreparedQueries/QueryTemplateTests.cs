@@ -174,9 +174,9 @@ public sealed class QueryTemplateTests
     }
 
     private static void AssertSame(ServiceQuery expected, ServiceQuery actual) =>
-        Assert.Equal(JsonOf(expected), JsonOf(actual));
+        Assert.Equal(ToJson(expected), ToJson(actual));
 
-    private static string JsonOf(ServiceQuery service) =>
+    private static string ToJson(ServiceQuery service) =>
         Encoding.UTF8.GetString(GoJson.Encode(service, GoJson.Pretty));
 
     private static PreparedQuery Query(string service) =>

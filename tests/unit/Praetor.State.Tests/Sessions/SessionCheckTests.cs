@@ -17,15 +17,15 @@ public sealed class SessionCheckTests
         AddCheck("esm");
         Assert.False(Create("other", "ESM", dependsOn: "esm").IsDone);
         Assert.True(Create("first", "esm", dependsOn: "esm").IsDone);
-        Assert.Equal(HealthStatus.Passing, StatusOf("esm"));
+        Assert.Equal(HealthStatus.Passing, ReadStatus("esm"));
         Create("second", "esm");
         Create("lock", "leader", dependsOn: "esm");
 
         _state.Apply(transaction => transaction.SessionDestroy("first"));
-        Assert.Equal(HealthStatus.Passing, StatusOf("esm"));
+        Assert.Equal(HealthStatus.Passing, ReadStatus("esm"));
 
         _state.Apply(transaction => transaction.SessionDestroy("second"));
-        Assert.Equal(HealthStatus.Critical, StatusOf("esm"));
+        Assert.Equal(HealthStatus.Critical, ReadStatus("esm"));
         Assert.Empty(_state.Now.SessionList(null).Value);
     }
 
@@ -35,7 +35,7 @@ public sealed class SessionCheckTests
         AddCheck("esm", type: "http");
         Create("first", "esm");
 
-        Assert.Equal(HealthStatus.Critical, StatusOf("esm"));
+        Assert.Equal(HealthStatus.Critical, ReadStatus("esm"));
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class SessionCheckTests
         thread.Start();
         thread.Join();
 
-        Assert.Equal(HealthStatus.Critical, StatusOf("c999"));
+        Assert.Equal(HealthStatus.Critical, ReadStatus("c999"));
     }
 
     private void AddChain(int length)
@@ -99,5 +99,5 @@ public sealed class SessionCheckTests
             )
         );
 
-    private string? StatusOf(string check) => _state.Now.FindCheck("n", check, peer: "")?.Status;
+    private string? ReadStatus(string check) => _state.Now.FindCheck("n", check, peer: "")?.Status;
 }

@@ -47,18 +47,18 @@ public sealed class SessionTests
         _state.CreateSession("a", "n");
         _state.CreateSession("b", "n");
         Assert.True(Lock("k", "a").IsDone);
-        Assert.Equal((1UL, "a"), LockOf("k"));
+        Assert.Equal((1UL, "a"), ReadLock("k"));
         Assert.False(Lock("k", "b").IsDone);
         Assert.True(Lock("k", "a").IsDone);
-        Assert.Equal((1UL, "a"), LockOf("k"));
+        Assert.Equal((1UL, "a"), ReadLock("k"));
         Assert.False(Unlock("k", "b").IsDone);
         // As recorded: a plain write keeps the holder, but not the count.
         _state.Set("k", "plain");
-        Assert.Equal((0UL, "a"), LockOf("k"));
+        Assert.Equal((0UL, "a"), ReadLock("k"));
         Assert.True(Unlock("k", "a").IsDone);
         Assert.False(Unlock("k", "a").IsDone);
         Assert.True(Lock("k", "b").IsDone);
-        Assert.Equal((1UL, "b"), LockOf("k"));
+        Assert.Equal((1UL, "b"), ReadLock("k"));
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class SessionTests
         Lock("b", "s");
         Lock("a", "s");
         _state.Apply(transaction => transaction.SessionDestroy("s"));
-        Assert.Equal((1UL, ""), LockOf("a"));
+        Assert.Equal((1UL, ""), ReadLock("a"));
         Assert.Equal(_state.Index, _state.Now.KvGet(null, "a").Index);
         var minute = GoDuration.FromSeconds(60);
         Assert.Equal([new LockDelay("a", minute), new LockDelay("b", minute)], _state.LockDelays);
@@ -173,7 +173,7 @@ public sealed class SessionTests
     private WriteOutcome Unlock(string key, string session) =>
         _state.Apply(transaction => transaction.KvUnlock(Entry(key, "free", session)));
 
-    private (ulong Index, string Session) LockOf(string key)
+    private (ulong Index, string Session) ReadLock(string key)
     {
         DirEntry entry = _state.Now.KvGet(null, key).Value!;
         return (entry.LockIndex, entry.Session);

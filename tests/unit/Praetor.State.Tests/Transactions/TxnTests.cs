@@ -23,7 +23,7 @@ public sealed class TxnTests
     {
         var response = Run(Kv(KvOp.Set, "k"), Kv(KvOp.Get, "k"), Kv(KvOp.DeleteTree, "t/"), Kv(KvOp.GetTree, "t/"));
         Assert.Null(response.Errors);
-        Assert.Equal([null, "v"], response.Results!.Select(result => ValueOf(result.KV!)));
+        Assert.Equal([null, "v"], response.Results!.Select(result => ReadValue(result.KV!)));
         Assert.All(response.Results!, result => Assert.Equal(_state.Index, result.KV!.ModifyIndex));
         Assert.Empty(_state.Now.KvList(null, "t/").Value);
     }
@@ -117,7 +117,7 @@ public sealed class TxnTests
     public void Read_only_transaction_rejects_write_verbs()
     {
         var now = _state.Now;
-        Assert.Equal("1", ValueOf(Assert.Single(now.Txn([Kv(KvOp.Get, "a")]).Results!).KV!));
+        Assert.Equal("1", ReadValue(Assert.Single(now.Txn([Kv(KvOp.Get, "a")]).Results!).KV!));
         Assert.Equal("unknown KV verb \"set\"", Assert.Single(now.Txn([Kv(KvOp.Set, "a")]).Errors!).What);
         Assert.Equal("unknown Node verb \"delete\"", Assert.Single(now.Txn([Node(TxnVerb.Delete, "n")]).Errors!).What);
     }
@@ -135,7 +135,7 @@ public sealed class TxnTests
 
     private string Fails(TxnOp operation) => Assert.Single(Run(operation).Errors!).What;
 
-    private static string? ValueOf(DirEntry entry) =>
+    private static string? ReadValue(DirEntry entry) =>
         entry.Value is null ? null : System.Text.Encoding.UTF8.GetString(entry.Value);
 
     private static TxnOp Kv(string verb, string key, ulong index = 0, string session = "") =>

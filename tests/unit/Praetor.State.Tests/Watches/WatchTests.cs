@@ -84,7 +84,7 @@ public sealed class WatchTests
     public void Each_tree_has_a_name() =>
         Assert.Equal(
             Schema.TreeCount,
-            Enumerable.Range(0, Schema.TreeCount).Select(Schema.NameOf).Distinct(StringComparer.Ordinal).Count()
+            Enumerable.Range(0, Schema.TreeCount).Select(Schema.GetTreeName).Distinct(StringComparer.Ordinal).Count()
         );
 
     [Fact]

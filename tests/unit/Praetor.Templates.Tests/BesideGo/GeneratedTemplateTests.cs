@@ -31,7 +31,7 @@ public sealed class GeneratedTemplateTests
         while (await go.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken) is { } line)
         {
             var (text, output, error) = JsonSerializer.Deserialize<GoResult>(line)!; // It prints objects.
-            var expected = error.Length > 0 ? KindOf(GoString.FromBytes(error)) : GoString.FromBytes(output);
+            var expected = error.Length > 0 ? Classify(GoString.FromBytes(error)) : GoString.FromBytes(output);
             var (actual, message) = Execute(text);
             succeeded += error.Length == 0 ? 1 : 0;
             if (GoString.Compare(expected, actual) != 0)
@@ -57,11 +57,11 @@ public sealed class GeneratedTemplateTests
         }
         catch (TemplateException failure)
         {
-            return (KindOf(failure.Message), failure.Message);
+            return (Classify(failure.Message), failure.Message);
         }
     }
 
-    private static string KindOf(string error) =>
+    private static string Classify(string error) =>
         error.Contains(": executing ", StringComparison.Ordinal) ? "fails in executing" : "fails in parsing";
 
     private sealed record GoResult(string Text, byte[] Output, byte[] Error);

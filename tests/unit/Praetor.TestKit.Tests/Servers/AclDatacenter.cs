@@ -30,7 +30,7 @@ internal sealed class AclDatacenter(ServerWorld world, string name)
 
     public ServerSlot Leader => Slots.Single(Leads);
 
-    public PraetorServer Follower => ServerOf(Slots.First(slot => slot.Running is not null && !Leads(slot)));
+    public PraetorServer Follower => GetServer(Slots.First(slot => slot.Running is not null && !Leads(slot)));
 
     private IEnumerable<ServerSlot> Slots => world.Slots.Where(slot => slot.Datacenter == name);
 
@@ -47,7 +47,7 @@ internal sealed class AclDatacenter(ServerWorld world, string name)
     public void CutOff(bool isCutOff)
     {
         var own = Slots.Select(slot => slot.Address.Address).ToList();
-        world.Pools.Network.SideOf = address => isCutOff && own.Contains(address) ? 1 : 0;
+        world.Pools.Network.GetSide = address => isCutOff && own.Contains(address) ? 1 : 0;
     }
 
     public async Task ReplaceLeaderAsync()
@@ -122,7 +122,7 @@ internal sealed class AclDatacenter(ServerWorld world, string name)
         var leader = Leader;
         await Task.WhenAll(Slots.Select(slot => slot.CrashAsync(losesPower: false)));
         await leader.StartAsync();
-        return ServerOf(leader);
+        return GetServer(leader);
     }
 
     /// <summary>Replaces all servers by ones with empty disks.</summary>
@@ -159,7 +159,7 @@ internal sealed class AclDatacenter(ServerWorld world, string name)
 
     private static bool Leads(ServerSlot slot) => slot.Running?.Server.Raft.IsReadyLeader == true;
 
-    private static PraetorServer ServerOf(ServerSlot slot) => Assert.IsType<PraetorServer>(slot.Running?.Server);
+    private static PraetorServer GetServer(ServerSlot slot) => Assert.IsType<PraetorServer>(slot.Running?.Server);
 
     private Task UntilLeaderAsync() =>
         world.UntilAsync($"{name} has a leader", () => Task.FromResult(Slots.Any(Leads)));

@@ -256,10 +256,10 @@ public sealed class AclReplicationTests
                 Task UntilAsync(string gauge, double[] expected) =>
                     primary.World.UntilAsync(
                         $"the {gauge} gauges are [{string.Join(' ', expected)}]",
-                        () => Task.FromResult(ValuesOf(gauge).SequenceEqual(expected))
+                        () => Task.FromResult(ReadValues(gauge).SequenceEqual(expected))
                     );
 
-                IEnumerable<double> ValuesOf(string gauge) =>
+                IEnumerable<double> ReadValues(string gauge) =>
                     tables.SelectMany(table =>
                         primary.World.Measurements?.Gauges($"leader.replication.acl-{table}.{gauge}") ?? []
                     );

@@ -39,12 +39,12 @@ public sealed class CAFailoverTests
             foreach (var step in Effort.IsFull ? Enumerable.Range(0, steps + 1) : [steps - 1])
             {
                 var before = await Mesh.AgreedRootAsync();
-                var leader = _world.LeaderOf(datacenter)!; // It has just signed.
+                var leader = _world.FindLeader(datacenter)!; // It has just signed.
                 var server = leader.Running!.Server; // A leader runs.
                 var crashAt = server.Raft.LastLog.Value + (ulong)step;
                 var request = new CARequest { Config = new(BuiltIn(before.PrivateKeyBits == 256 ? 384 : 256)) };
                 _ = _world
-                    .LeaderOf("dc1")!
+                    .FindLeader("dc1")!
                     .Running!.CallAsync(CAMethods.ConfigurationSet, request, CancellationToken.None); // Likewise.
                 while (server.Raft.LastLog.Value < crashAt)
                 {
@@ -80,7 +80,7 @@ public sealed class CAFailoverTests
             // The last step loses the response to the request that makes the new intermediate sign.
             for (var (step, isDone) = (Effort.IsFull ? 0 : int.MaxValue, false); !isDone; step++)
             {
-                var (before, leader, left) = (await Mesh.AgreedRootAsync(), _world.LeaderOf("dc1")!, step); // It has just signed.
+                var (before, leader, left) = (await Mesh.AgreedRootAsync(), _world.FindLeader("dc1")!, step); // It has just signed.
                 _world.Web.Respond = call =>
                 {
                     var response = left >= 0 ? vault.Respond(call) : null;

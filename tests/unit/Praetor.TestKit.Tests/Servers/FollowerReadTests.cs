@@ -41,7 +41,7 @@ public sealed class FollowerReadTests
             {
                 await PutAsync($"{value}");
                 var reply = (await GetAsync(Read)).Value;
-                Assert.Equal($"{value}", ValueOf(reply));
+                Assert.Equal($"{value}", ReadValue(reply));
                 Assert.Equal(
                     ("consistent", true, 0),
                     (reply.ConsistencyLevel, reply.KnownLeader, reply.LastContact.Nanoseconds)
@@ -67,7 +67,7 @@ public sealed class FollowerReadTests
         Run(async () =>
         {
             var follower = Follower.Address.Address;
-            _world.Pools.Network.SideOf = address => address.Equals(follower) ? 1 : 0;
+            _world.Pools.Network.GetSide = address => address.Equals(follower) ? 1 : 0;
             await PutAsync("newer");
             Assert.Equal(WellKnownErrors.NoLeader, (await GetAsync(Read)).Error?.Text);
         });
@@ -82,8 +82,8 @@ public sealed class FollowerReadTests
                 ? ulong.MaxValue
                 : new RpcError(RpcErrorCode.UnknownMethod, $"rpc: can't find method {ReadIndex}");
             await PutAsync("newer");
-            Assert.Equal("newer", ValueOf((await GetAsync(Read)).Value));
-            Assert.Equal("newer", ValueOf((await GetAsync(Read)).Value));
+            Assert.Equal("newer", ReadValue((await GetAsync(Read)).Value));
+            Assert.Equal("newer", ReadValue((await GetAsync(Read)).Value));
             Assert.Equal([ReadIndex, Forwarded, Forwarded], _calls);
 
             _readIndex = null;
@@ -102,7 +102,7 @@ public sealed class FollowerReadTests
             var leader = _world.Running.Single(static it => it.Server.Raft.IsLeader);
             var stream = new ChangeStreamRequest { AllowStale = true };
             await leader.Server.Link.CallAsync(ChangeStreamMethods.Read, stream, CancellationToken.None);
-            _world.Pools.Network.SideOf = address => address.Equals(leader.Address.Address) ? 1 : 0;
+            _world.Pools.Network.GetSide = address => address.Equals(leader.Address.Address) ? 1 : 0;
             await _world.Pools.PassAsync(TimeSpan.FromSeconds(20));
 
             var stale = new KeyRequest { Key = Read.Key, AllowStale = true };
@@ -118,7 +118,7 @@ public sealed class FollowerReadTests
         _world.Slots.ToList().ForEach(static slot => slot.Build = "1.16.4:0a1b2c3d");
         Run(async () =>
         {
-            Assert.Equal("first", ValueOf((await GetAsync(Read)).Value));
+            Assert.Equal("first", ReadValue((await GetAsync(Read)).Value));
             Assert.Equal([Forwarded], _calls);
         });
     }
@@ -130,7 +130,7 @@ public sealed class FollowerReadTests
             var index = (await Leader.CallAsync(KvMethods.Get, Read, CancellationToken.None)).Value.Index;
             var waiting = GetAsync(Read with { MinQueryIndex = index });
             await PutAsync("newer");
-            Assert.Equal("newer", ValueOf((await waiting).Value));
+            Assert.Equal("newer", ReadValue((await waiting).Value));
             Assert.Equal([Forwarded], _calls);
         });
 
@@ -148,7 +148,7 @@ public sealed class FollowerReadTests
         Run(async () =>
         {
             var leader = _world.Running.Single(static it => it.Server.Raft.IsLeader).Address.Address;
-            _world.Pools.Network.SideOf = address => address.Equals(leader) ? 1 : 0;
+            _world.Pools.Network.GetSide = address => address.Equals(leader) ? 1 : 0;
             var result = await Leader.CallAsync(StatusMethods.ReadIndex, new(), CancellationToken.None);
             Assert.Equal("node is not the leader", result.Error?.Text);
         });
@@ -211,7 +211,7 @@ public sealed class FollowerReadTests
             }
         );
 
-    private static string ValueOf(IndexedDirEntries reply) =>
+    private static string ReadValue(IndexedDirEntries reply) =>
         Encoding.UTF8.GetString(Assert.Single(reply.Entries ?? []).Value ?? []);
 
     private void Run(Func<Task> test) =>

@@ -42,7 +42,7 @@ public sealed class GatewayFailoverTests
                 select (name, step)
             )
             {
-                var (leader, service) = (_world.LeaderOf(datacenter)!, $"{datacenter}-{step}"); // It just responded.
+                var (leader, service) = (_world.FindLeader(datacenter)!, $"{datacenter}-{step}"); // It just responded.
                 var server = leader.Running!.Server; // A leader runs.
                 var crashAt = server.Raft.LastLog.Value + (ulong)step;
                 var write = mesh.WriteAsync(RouteTo(service));

@@ -61,7 +61,7 @@ public sealed class LeaderChangeTests
                 var waiting = servers.TryAsync(KvMethods.Get, query);
                 await servers.World.Pools.PassAsync(TimeSpan.FromSeconds(1));
 
-                servers.World.Pools.Network.SideOf = address => address.Equals(requested) ? 1 : 0;
+                servers.World.Pools.Network.GetSide = address => address.Equals(requested) ? 1 : 0;
 
                 await servers.World.UntilAsync("the query ends", () => Task.FromResult(waiting.IsCompleted));
                 Assert.Equal(WellKnownErrors.NoLeader, (await waiting).Error?.Text);

@@ -23,7 +23,7 @@ public sealed class LeaderTests
             await ApplyAsync(leader, KvOp.Set, "key");
             Assert.Null((await GetAsync(leader, isConsistent: true)).Error);
 
-            _world.Pools.Network.SideOf = address => address.Equals(leader.Address.Address) ? 1 : 0;
+            _world.Pools.Network.GetSide = address => address.Equals(leader.Address.Address) ? 1 : 0;
 
             Assert.Null((await GetAsync(leader, isConsistent: false)).Error);
             Assert.Equal(WellKnownErrors.NoLeader, (await GetAsync(leader, isConsistent: true)).Error?.Text);

@@ -24,13 +24,13 @@ public sealed class ReplicationSourceTests
             {
                 var world = primary.World;
                 var stale = world.Slots.Last(it => it.Datacenter == "dc1" && it != primary.Leader);
-                world.Pools.Network.SideOf = address => address.Equals(stale.Address.Address) ? 1 : 0;
+                world.Pools.Network.GetSide = address => address.Equals(stale.Address.Address) ? 1 : 0;
                 await WriteAsync(primary);
                 await UntilStoresAsync(secondary, Written);
 
                 // The stale follower becomes the only server of the primary datacenter that the secondary reaches.
                 var side = world.Slots.Where(it => it == stale || it.Datacenter == "dc2").ToList();
-                world.Pools.Network.SideOf = address => side.Exists(it => it.Address.Address.Equals(address)) ? 1 : 0;
+                world.Pools.Network.GetSide = address => side.Exists(it => it.Address.Address.Equals(address)) ? 1 : 0;
                 await Task.Delay(TimeSpan.FromMinutes(3), world.Time);
 
                 Assert.Equal(Written, await ListStoredAsync(secondary));

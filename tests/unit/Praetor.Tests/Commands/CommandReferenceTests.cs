@@ -41,7 +41,7 @@ public sealed partial class CommandReferenceTests
     {
         var commands = Table.Below("").Select(it => $"| [`{it.Name}`](commands/{it.Name}.md) | {it.Synopsis}. |");
         var httpFlags = AllBelow("")
-            .SelectMany(it => HelpOf(it).HttpFlags)
+            .SelectMany(it => ParseHelp(it).HttpFlags)
             .Distinct()
             .OrderBy(it => it.Name, StringComparer.Ordinal);
         var page = $"""
@@ -64,7 +64,7 @@ public sealed partial class CommandReferenceTests
 
             Most commands send requests to the HTTP API of an agent. These flags select the agent and the credentials. The page of each command says which of these flags the command accepts.
 
-            {TableOf(httpFlags)}
+            {FormatTable(httpFlags)}
 
             """;
 
@@ -76,11 +76,11 @@ public sealed partial class CommandReferenceTests
     {
         foreach (var command in Table.Below(""))
         {
-            var blocks = AllBelow(command.Name).Prepend(command).SelectMany(SectionOf).Prepend(Notice);
+            var blocks = AllBelow(command.Name).Prepend(command).SelectMany(RenderSection).Prepend(Notice);
             ReferencePage.Verify($"commands/{command.Name}.md", string.Join("\n\n", blocks) + "\n");
         }
 
-        var pages = Directory.GetFiles(ReferencePage.PathOf("commands")).Select(Path.GetFileNameWithoutExtension);
+        var pages = Directory.GetFiles(ReferencePage.GetPath("commands")).Select(Path.GetFileNameWithoutExtension);
         Assert.Empty(pages.Except(Table.Below("").Select(it => it.Name)));
     }
 
@@ -90,7 +90,7 @@ public sealed partial class CommandReferenceTests
             Runnable(),
             command =>
             {
-                var help = HelpOf(command);
+                var help = ParseHelp(command);
                 var declared = command.Make().FlagNames.ToList();
                 var examples = string.Join('\n', help.Paragraphs.Where(IsExample));
                 var used = UsedFlag().Matches(examples).SelectMany(it => it.Groups["name"].Captures);
@@ -107,7 +107,7 @@ public sealed partial class CommandReferenceTests
             Runnable(),
             command =>
             {
-                var help = HelpOf(command);
+                var help = ParseHelp(command);
                 var blocks = command.Make().Help.TrimEnd().Split("\n\n").Skip(1).ToList();
                 string[] titles =
                 [
@@ -127,7 +127,7 @@ public sealed partial class CommandReferenceTests
     {
         var silent =
             from command in Runnable()
-            from flag in HelpOf(command).OwnFlags
+            from flag in ParseHelp(command).OwnFlags
             where NeedsDefault(flag) && !flag.Description.Contains(" default", StringComparison.Ordinal)
             select $"{command.Name} -{flag.Name}";
 
@@ -144,7 +144,7 @@ public sealed partial class CommandReferenceTests
     [InlineData("machine invite", "ttl", "The default is 1h0m0s.")]
     public void The_help_of_a_flag_ends_with_its_default(string command, string flag, string expected)
     {
-        var flags = HelpOf(Named(command)).OwnFlags;
+        var flags = ParseHelp(Named(command)).OwnFlags;
 
         Assert.EndsWith(expected, flags.Single(it => it.Name == flag).Description, StringComparison.Ordinal);
     }
@@ -152,7 +152,7 @@ public sealed partial class CommandReferenceTests
     [Fact]
     public void The_help_of_join_names_each_flag_that_goes_with_a_join_token()
     {
-        var text = string.Join(' ', HelpOf(Named("join")).Paragraphs);
+        var text = string.Join(' ', ParseHelp(Named("join")).Paragraphs);
         var named = UsedFlag().Matches(text).SelectMany(it => it.Groups["name"].Captures).Select(it => it.Value);
 
         Assert.Equal(Named("machine join").Make().FlagNames, named);
@@ -164,7 +164,7 @@ public sealed partial class CommandReferenceTests
     [InlineData("The agent's log_level, or the servers' level.", "The agent's `log_level`, or the servers' level.")]
     [InlineData("Use \"a\" for node_name or \"b\".", "Use \"a\" for `node_name` or \"b\".")]
     public void A_quoted_example_with_an_underscore_becomes_code_as_a_whole(string help, string expected) =>
-        Assert.Equal(expected, ProseOf(help));
+        Assert.Equal(expected, FormatProse(help));
 
     private static bool NeedsDefault(Flag flag) =>
         flag.Name is "config-dir" or "data-dir"
@@ -181,14 +181,14 @@ public sealed partial class CommandReferenceTests
     private static IEnumerable<CommandEntry> AllBelow(string group) =>
         Table.Below(group).SelectMany(it => AllBelow(it.Name).Prepend(it));
 
-    private static IEnumerable<string> SectionOf(CommandEntry command)
+    private static IEnumerable<string> RenderSection(CommandEntry command)
     {
-        var help = HelpOf(command);
+        var help = ParseHelp(command);
         yield return $"{new string('#', command.Name.Split(' ').Length)} praetor {command.Name}";
         yield return $"Usage: `{help.Usage}`";
         foreach (var paragraph in help.Paragraphs)
         {
-            yield return IsExample(paragraph) ? ExampleOf(paragraph) : ProseOf(paragraph);
+            yield return IsExample(paragraph) ? FormatExample(paragraph) : FormatProse(paragraph);
         }
 
         if (Table.Below(command.Name).Any())
@@ -201,7 +201,7 @@ public sealed partial class CommandReferenceTests
 
         if (help.OwnFlags.Count > 0)
         {
-            yield return TableOf(help.OwnFlags);
+            yield return FormatTable(help.OwnFlags);
         }
 
         if (help.HttpFlags.Count > 0)
@@ -214,7 +214,7 @@ public sealed partial class CommandReferenceTests
     /// <summary>
     /// Splits a help text into its blocks. A block that is not indented is the title of the flags that follow it.
     /// </summary>
-    private static Help HelpOf(CommandEntry command)
+    private static Help ParseHelp(CommandEntry command)
     {
         var blocks = command.Make().Help.TrimEnd().Split("\n\n");
         var help = new Help(blocks[0]["Usage: ".Length..]);
@@ -228,7 +228,7 @@ public sealed partial class CommandReferenceTests
             else if (FlagBlock().Match(block) is { Success: true, Groups: var parts })
             {
                 var flags = title == HttpTitle ? help.HttpFlags : help.OwnFlags;
-                flags.Add(new Flag(parts["name"].Value, parts["value"].Value, ProseOf(parts["help"].Value)));
+                flags.Add(new Flag(parts["name"].Value, parts["value"].Value, FormatProse(parts["help"].Value)));
             }
             else
             {
@@ -242,13 +242,13 @@ public sealed partial class CommandReferenceTests
     private static bool IsExample(string paragraph) =>
         paragraph.StartsWith(ExampleIndentation, StringComparison.Ordinal);
 
-    private static string ExampleOf(string paragraph) =>
+    private static string FormatExample(string paragraph) =>
         $"```console\n{string.Join('\n', paragraph.Split('\n', StringSplitOptions.TrimEntries))}\n```";
 
-    private static string ProseOf(string paragraph) =>
-        ReferencePage.MarkdownOf(string.Join(' ', paragraph.Split('\n', StringSplitOptions.TrimEntries)));
+    private static string FormatProse(string paragraph) =>
+        ReferencePage.ToMarkdown(string.Join(' ', paragraph.Split('\n', StringSplitOptions.TrimEntries)));
 
-    private static string TableOf(IEnumerable<Flag> flags) =>
+    private static string FormatTable(IEnumerable<Flag> flags) =>
         "| Flag | Description |\n| --- | --- |"
         + string.Concat(flags.Select(it => $"\n| `-{it.Name}{it.Value}` | {it.Description} |"));
 

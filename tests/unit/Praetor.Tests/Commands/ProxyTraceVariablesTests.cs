@@ -31,7 +31,7 @@ public sealed class ProxyTraceVariablesTests
             .ToDictionary(static it => it[0], static it => it[1]);
         var warnings = "";
 
-        var collector = ProxyTraceVariables.CollectorOf(values.GetValueOrDefault, it => warnings += it);
+        var collector = ProxyTraceVariables.ReadCollector(values.GetValueOrDefault, it => warnings += it);
 
         Assert.Equal(
             expected,

@@ -46,8 +46,8 @@ public sealed class PinnedServerTests : IDisposable
     {
         using var intermediate = _pinned.Intermediate();
         var certificate = hasIntermediate
-            ? ChainOf(intermediate.Issue(ServerName), intermediate.Pem)
-            : ChainOf(_pinned.Issue(ServerName));
+            ? BuildChain(intermediate.Issue(ServerName), intermediate.Pem)
+            : BuildChain(_pinned.Issue(ServerName));
         var server = new RecordingServer(_pinned.Pem, certificate);
 
         var result = await JoinAsync(server);
@@ -68,7 +68,7 @@ public sealed class PinnedServerTests : IDisposable
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(name => name == "pinned" ? _pinned.Pem : _attacker.Pem);
 
-        await AssertRejectedAsync(new(string.Join('\n', pems), ChainOf(_attacker.Issue(ServerName))), WrongPin);
+        await AssertRejectedAsync(new(string.Join('\n', pems), BuildChain(_attacker.Issue(ServerName))), WrongPin);
     }
 
     /// <summary>The CA certificate is public, so an attacker can offer it and can append it to a chain.</summary>
@@ -79,7 +79,7 @@ public sealed class PinnedServerTests : IDisposable
     [InlineData(true, true)]
     public async Task Server_that_only_repeats_the_pinned_CA_is_rejected(bool sendsOwnRoot, bool sendsPinnedRoot)
     {
-        var chain = ChainOf(
+        var chain = BuildChain(
             _attacker.Issue(ServerName),
             sendsOwnRoot ? _attacker.Pem : "",
             sendsPinnedRoot ? _pinned.Pem : ""
@@ -92,17 +92,17 @@ public sealed class PinnedServerTests : IDisposable
     [InlineData("client.dc1.consul")]
     [InlineData("server.dc2.consul")]
     public async Task Certificate_of_the_pinned_CA_for_another_name_is_rejected(string name) =>
-        await AssertRejectedAsync(new(_pinned.Pem, ChainOf(_pinned.Issue(name))), $"not {ServerName}");
+        await AssertRejectedAsync(new(_pinned.Pem, BuildChain(_pinned.Issue(name))), $"not {ServerName}");
 
     [Fact]
     public async Task Expired_certificate_of_the_pinned_CA_is_rejected()
     {
         _pinned.Validity = (_pinned.Validity.From, _pinned.Validity.From.AddDays(1));
 
-        await AssertRejectedAsync(new(_pinned.Pem, ChainOf(_pinned.Issue(ServerName))), "certificate has expired");
+        await AssertRejectedAsync(new(_pinned.Pem, BuildChain(_pinned.Issue(ServerName))), "certificate has expired");
     }
 
-    private static OwnCertificate ChainOf((string Certificate, string Key) leaf, params string[] further) =>
+    private static OwnCertificate BuildChain((string Certificate, string Key) leaf, params string[] further) =>
         OwnCertificate.FromPem(string.Join('\n', [leaf.Certificate, .. further]), leaf.Key);
 
     private async Task AssertRejectedAsync(RecordingServer server, string reason)
@@ -122,7 +122,7 @@ public sealed class PinnedServerTests : IDisposable
         {
             Address = FreeAddress(),
             LinkFor = _ => server,
-            Queue = FairQueue.OfProcess(TimeProvider.System),
+            Queue = FairQueue.CreateForProcess(TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => new PortTls { AcceptInsecure = server.AcceptAsync },
         };
@@ -131,7 +131,7 @@ public sealed class PinnedServerTests : IDisposable
             IsForServers = false,
             Datacenter = "dc1",
             Secret = Secret,
-            Pin = JoinToken.PinOf(_pinned.Pem),
+            Pin = JoinToken.ComputePin(_pinned.Pem),
             Servers = [$"{options.Address}"],
         };
         using var port = new ServerPort(options, new TimerClock(), NullLogger<ServerPort>.Instance);

@@ -170,19 +170,19 @@ public sealed class AclFindingsTests : IDisposable
     public async Task Auth_method_with_an_Ed25519_key_would_break()
     {
         using var supported = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        WithMethod("jwt", KeysOf(supported.ExportSubjectPublicKeyInfoPem()));
+        WithMethod("jwt", FormatKeys(supported.ExportSubjectPublicKeyInfoPem()));
         (await _consul.CheckAsync()).AssertClean();
 
         // The example of RFC 8410, section 10.1.
         WithMethod(
             "jwt",
-            KeysOf(
+            FormatKeys(
                 "-----BEGIN PUBLIC KEY-----\nMCowBQYDK2VwAyEAGb9ECWmEzf6FQbrBZ9w7lshQhqowtrbLDFw4rXAxZuE=\n-----END PUBLIC KEY-----"
             )
         );
         (await _consul.CheckAsync()).AssertOnly("would-break", "auth method \"m\"", "Ed25519");
 
-        static string KeysOf(string pem) => $$"""{"JWTValidationPubKeys":[{{JsonValue.Create(pem).ToJsonString()}}]}""";
+        static string FormatKeys(string pem) => $$"""{"JWTValidationPubKeys":[{{JsonValue.Create(pem).ToJsonString()}}]}""";
     }
 
     [Fact]

@@ -46,7 +46,7 @@ internal sealed class PreparedConsul : HttpMessageHandler
     public PreparedConsul WithMembers(params (string Name, string Role, string Build)[] members) =>
         With(
             "/v1/agent/members",
-            ListOf(
+            FormatList(
                 members.Select(static it =>
                     $$"""{"Name":"{{it.Name}}","Addr":"10.0.0.1","Port":8301,"Tags":{"acls":"0","build":"{{it.Build}}","dc":"dc1","role":"{{it.Role}}"},"Status":1,"ProtocolCur":2}"""
                 )
@@ -88,13 +88,13 @@ internal sealed class PreparedConsul : HttpMessageHandler
         _tokens.Add(
             $$"""{"AccessorID":"id-{{name}}","SecretID":"{{Secret}}-{{name}}","Description":"",{{fields}},"Local":false,"CreateTime":"2026-11-25T17:36:50.654008308Z","Hash":"AA==","CreateIndex":6,"ModifyIndex":6}"""
         );
-        return With("/v1/acl/tokens", ListOf(_tokens));
+        return With("/v1/acl/tokens", FormatList(_tokens));
     }
 
     public PreparedConsul WithPolicy(string name, string rules)
     {
         _policies.Add($$"""{"ID":"{{name}}","Name":"{{name}}","Description":"","Datacenters":null,"Hash":"AA=="}""");
-        return With("/v1/acl/policies", ListOf(_policies))
+        return With("/v1/acl/policies", FormatList(_policies))
             .With(
                 $"/v1/acl/policy/{name}",
                 $$"""{"ID":"{{name}}","Name":"{{name}}","Description":"","Rules":{{JsonValue.Create(rules).ToJsonString()}},"Hash":"AA==","CreateIndex":4,"ModifyIndex":4}"""
@@ -107,7 +107,7 @@ internal sealed class PreparedConsul : HttpMessageHandler
         var instances = services.Select(static it =>
             $$"""{"Kind":"{{it.Kind}}","ID":"{{it.Name}}","Service":"{{it.Name}}","Tags":null,"Port":21001,"Proxy":{{it.Proxy}},"Connect":{},"PeerName":""}"""
         );
-        return With("/v1/internal/ui/nodes", $$"""[{"Node":"s1","Services":{{ListOf(instances)}},"Checks":[]}]""");
+        return With("/v1/internal/ui/nodes", $$"""[{"Node":"s1","Services":{{FormatList(instances)}},"Checks":[]}]""");
     }
 
     /// <param name="fields">The JSON members of the only config entry of this kind, without its kind and name.</param>
@@ -121,7 +121,7 @@ internal sealed class PreparedConsul : HttpMessageHandler
     public PreparedConsul WithIntentions(params (string Source, string Destination, string Fields)[] intentions) =>
         With(
             "/v1/connect/intentions",
-            ListOf(
+            FormatList(
                 intentions.Select(static it =>
                     $$"""{"SourceNS":"default","SourceName":"{{it.Source}}","DestinationNS":"default","DestinationName":"{{it.Destination}}","SourceType":"consul",{{it.Fields}},"Precedence":{{(it.Destination == "*" ? 6 : 9) - (it.Source == "*" ? 1 : 0)}},"CreateIndex":20,"ModifyIndex":20}"""
                 )
@@ -162,7 +162,7 @@ internal sealed class PreparedConsul : HttpMessageHandler
             Clock = TimeProvider.System,
             OnEndSignal = static _ => throw new NotSupportedException(),
             SyncFile = static _ => throw new NotSupportedException(),
-            BackupStoreOf = static _ => throw new NotSupportedException(),
+            CreateBackupStore = static _ => throw new NotSupportedException(),
             CreateAwsBearerToken = static (_, _) => throw new NotSupportedException(),
             HandOver = static (_, _) => throw new NotSupportedException(),
             ExpandAddress = static _ => throw new NotSupportedException(),
@@ -201,7 +201,7 @@ internal sealed class PreparedConsul : HttpMessageHandler
         return Task.FromResult(response);
     }
 
-    private static string ListOf(IEnumerable<string> items) => $"[{string.Join(',', items)}]";
+    private static string FormatList(IEnumerable<string> items) => $"[{string.Join(',', items)}]";
 }
 
 internal sealed record PrintedFinding(string Severity, string Subject, string Reason, string Remedy);

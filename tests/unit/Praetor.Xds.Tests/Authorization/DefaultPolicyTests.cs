@@ -27,6 +27,6 @@ public sealed class DefaultPolicyTests
             Loggers = NullLoggerFactory.Instance,
         };
 
-        Assert.Equal(allows, XdsServer.SiteOf(lone.Agent, seams).AllowsByDefault);
+        Assert.Equal(allows, XdsServer.BuildAgentSettings(lone.Agent, seams).AllowsByDefault);
     }
 }

@@ -46,12 +46,12 @@ public sealed class RbacRulesTests
         foreach (var seed in TestSeeds.Range(0, 300))
         {
             var random = new Random(seed);
-            var intentions = Some(random, 8, () => IntentionOf(random));
+            var intentions = Some(random, 8, () => GenerateIntention(random));
             var rules = new Rendering<RBAC>(context =>
-                new RbacRules(context, "", issuers).Of(intentions, Patterned)
+                new RbacRules(context, "", issuers).Build(intentions, Patterned)
             ).In(allowsByDefault);
             Assert.Null(EnvoyRules.Validate(rules, unpacks: true));
-            foreach (var request in Some(random, 60, () => RequestOf(random, isHttp)))
+            foreach (var request in Some(random, 60, () => GenerateRequest(random, isHttp)))
             {
                 var fits = rules.Policies.Values.Any(it =>
                     it.Principals.Any(request.Fits) && it.Permissions.Any(request.Fits)
@@ -79,13 +79,13 @@ public sealed class RbacRulesTests
     {
         Intention local = new() { SourceName = "web", Action = "allow" };
         var rules = new Rendering<RBAC>(context =>
-            new RbacRules(context, "", isHttp ? new Dictionary<string, string>() : null).Of(
+            new RbacRules(context, "", isHttp ? new Dictionary<string, string>() : null).Build(
                 [local, local with { SourcePeer = "east" }],
                 Patterned
             )
         ).In(false);
 
-        var forged = RequestOf(new Random(1), isHttp) with
+        var forged = GenerateRequest(new Random(1), isHttp) with
         {
             Peer = "west",
             IsForwarded = false,
@@ -155,7 +155,7 @@ public sealed class RbacRulesTests
             && request.Path.StartsWith(http.PathPrefix, StringComparison.Ordinal)
             && (http.Methods is not { Count: > 0 } || http.Methods.Contains(request.Method))
             && IsWhole(http.PathRegex.Length > 0 ? http.PathRegex : ".*", request.Path)
-            && http.Header!.All(it => Holds(it, request.HeaderOf(it.Name)));
+            && http.Header!.All(it => Holds(it, request.FindHeader(it.Name)));
     }
 
     /// <summary>
@@ -180,38 +180,38 @@ public sealed class RbacRulesTests
 
     private static bool IsWhole(string pattern, string text) => Regex.IsMatch(text, $"^(?:{pattern})$");
 
-    private static Intention IntentionOf(Random random)
+    private static Intention GenerateIntention(Random random)
     {
-        var permissions = random.Next(2) == 0 ? [] : Some(random, 4, () => PermissionOf(random));
+        var permissions = random.Next(2) == 0 ? [] : Some(random, 4, () => GeneratePermission(random));
         return new Intention
         {
             SourceName = random.Next(4) == 0 ? "*" : Pick(random, Callers),
             SourcePeer = Pick(random, Peers),
             Action = permissions.Count > 0 ? "" : Pick(random, Actions),
             Permissions = permissions,
-            Jwt = JwtOf(random),
+            Jwt = GenerateJwt(random),
         };
     }
 
-    private static PermissionRule PermissionOf(Random random)
+    private static PermissionRule GeneratePermission(Random random)
     {
         var kind = random.Next(5);
         return new PermissionRule
         {
             Action = Pick(random, Actions),
-            Jwt = JwtOf(random),
+            Jwt = GenerateJwt(random),
             Http = new HttpPermissionMatch
             {
                 PathExact = kind == 0 ? Pick(random, Paths) : "",
                 PathPrefix = kind == 1 ? Pick(random, Paths) : "",
                 PathRegex = kind == 2 ? Pick(random, Patterns) : "",
                 Methods = Some(random, 2, () => Pick(random, Methods)),
-                Header = Some(random, random.Next(3), () => HeaderOf(random)),
+                Header = Some(random, random.Next(3), () => GenerateHeader(random)),
             },
         };
     }
 
-    private static HeaderMatch HeaderOf(Random random)
+    private static HeaderMatch GenerateHeader(Random random)
     {
         var (kind, value) = (random.Next(6), Pick(random, HeaderValues));
         return new HeaderMatch
@@ -228,7 +228,7 @@ public sealed class RbacRulesTests
         };
     }
 
-    private static JwtRequirement? JwtOf(Random random) =>
+    private static JwtRequirement? GenerateJwt(Random random) =>
         random.Next(4) > 0
             ? null
             : new JwtRequirement
@@ -249,7 +249,7 @@ public sealed class RbacRulesTests
                 ],
             };
 
-    private static Request RequestOf(Random random, bool isHttp) =>
+    private static Request GenerateRequest(Random random, bool isHttp) =>
         new(Pick(random, Callers), Pick(random, Paths), Pick(random, Methods), Pick(random, [.. Providers, "none"]))
         {
             Role = Pick(random, Roles),
@@ -289,7 +289,7 @@ public sealed class RbacRulesTests
         public required List<(string Name, string Value)> Headers { get; init; }
 
         /// <summary>Envoy joins the values of a repeated header.</summary>
-        public string? HeaderOf(string name) =>
+        public string? FindHeader(string name) =>
             name == ":method" ? Method
             : name == CallerPatterns.HeaderName
                 ? $"By=x;URI={(IsForwarded ? Id : "spiffe://tdeast.consul/ns/default/dc/dc1/svc/web")}{(HasDnsName ? ";DNS=a.test" : "")},By=y"
@@ -324,7 +324,7 @@ public sealed class RbacRulesTests
 
         private bool Has(HeaderMatcher header)
         {
-            if (HeaderOf(header.Name) is not { } value)
+            if (FindHeader(header.Name) is not { } value)
             {
                 return header.PresentMatch && header.InvertMatch;
             }
@@ -341,7 +341,7 @@ public sealed class RbacRulesTests
         }
 
         private bool Has(MetadataMatcher claim) =>
-            claim.Path[0].Key == JwtProviders.PayloadKeyOf(Provider)
+            claim.Path[0].Key == JwtProviders.FormatPayloadKey(Provider)
             && claim.Path.Skip(1).Select(it => it.Key).ToList() switch
             {
                 ["iss"] => Matches(claim.Value.StringMatch, $"issuer-{Provider}"),

@@ -23,7 +23,7 @@ public sealed class DeltaSessionTests
     [Fact]
     public void Listeners_wait_until_clusters_are_acknowledged()
     {
-        _session.Offer(SetOf("db"), isPartial: false);
+        _session.Offer(BuildSet("db"), isPartial: false);
 
         var clusters = Expect(ResourceType.Cluster, "db");
         Assert.Null(_session.Next());
@@ -34,7 +34,7 @@ public sealed class DeltaSessionTests
     [Fact]
     public void ACK_with_a_wrong_nonce_is_ignored()
     {
-        _session.Offer(SetOf("db"), isPartial: false);
+        _session.Offer(BuildSet("db"), isPartial: false);
 
         QueryResult(new DeltaResponse(Expect(ResourceType.Cluster, "db")) { Nonce = "other" });
 
@@ -44,9 +44,9 @@ public sealed class DeltaSessionTests
     [Fact]
     public void Equal_resources_are_not_sent_again()
     {
-        Settle(SetOf("db"));
+        Settle(BuildSet("db"));
 
-        _session.Offer(SetOf("db"), isPartial: false);
+        _session.Offer(BuildSet("db"), isPartial: false);
 
         Assert.Null(_session.Next());
     }
@@ -54,8 +54,8 @@ public sealed class DeltaSessionTests
     [Fact]
     public void A_cluster_is_removed_after_the_listener_that_used_it_has_changed()
     {
-        Settle(SetOf("db"));
-        _session.Offer(SetOf("cache"), isPartial: false);
+        Settle(BuildSet("db"));
+        _session.Offer(BuildSet("cache"), isPartial: false);
 
         var added = Expect(ResourceType.Cluster, "cache");
         Assert.Empty(added.Removed);
@@ -68,8 +68,8 @@ public sealed class DeltaSessionTests
     [Fact]
     public void A_rejected_listener_keeps_its_cluster_and_is_not_repeated()
     {
-        Settle(SetOf("db"));
-        _session.Offer(SetOf("cache"), isPartial: false);
+        Settle(BuildSet("db"));
+        _session.Offer(BuildSet("cache"), isPartial: false);
         QueryResult(Expect(ResourceType.Cluster, "cache"));
 
         QueryResult(Expect(ResourceType.Listener, "in"), new Rejection { Message = "port in use" });
@@ -84,12 +84,12 @@ public sealed class DeltaSessionTests
     [Fact]
     public void Rejected_resources_are_not_repeated_when_they_are_rendered_again()
     {
-        Settle(SetOf("db"));
-        _session.Offer(SetOf("wrong"), isPartial: false);
+        Settle(BuildSet("db"));
+        _session.Offer(BuildSet("wrong"), isPartial: false);
         QueryResult(Expect(ResourceType.Cluster, "wrong"), new Rejection { Message = "invalid" });
         QueryResult(Expect(ResourceType.Listener, "in"));
 
-        _session.Offer(SetOf("wrong"), isPartial: false);
+        _session.Offer(BuildSet("wrong"), isPartial: false);
 
         Assert.Null(_session.Next());
     }
@@ -98,10 +98,10 @@ public sealed class DeltaSessionTests
     [Fact]
     public void Update_made_while_a_response_is_pending_is_still_sent_after_a_NACK()
     {
-        Settle(SetOf("db"));
-        _session.Offer(SetOf("wrong"), isPartial: false);
+        Settle(BuildSet("db"));
+        _session.Offer(BuildSet("wrong"), isPartial: false);
         var wrong = Expect(ResourceType.Cluster, "wrong");
-        _session.Offer(SetOf("cache"), isPartial: false);
+        _session.Offer(BuildSet("cache"), isPartial: false);
 
         QueryResult(wrong, new Rejection { Message = "invalid" });
 
@@ -111,13 +111,13 @@ public sealed class DeltaSessionTests
     [Fact]
     public void Removal_is_sent_for_a_deleted_listener_even_if_Envoy_had_rejected_its_response()
     {
-        Settle(SetOf("db"));
-        var more = SetOf("db");
+        Settle(BuildSet("db"));
+        var more = BuildSet("db");
         more.Add(new Listener { Name = "valid" }, []);
         _session.Offer(more, isPartial: false);
         QueryResult(Expect(ResourceType.Listener, "valid"), new Rejection { Message = "another one is invalid" });
 
-        _session.Offer(SetOf("db"), isPartial: false);
+        _session.Offer(BuildSet("db"), isPartial: false);
 
         Assert.Equal(["valid"], Expect(ResourceType.Listener).Removed);
     }
@@ -125,7 +125,7 @@ public sealed class DeltaSessionTests
     [Fact]
     public void Partial_configuration_removes_no_cluster_and_no_kept_listener()
     {
-        Settle(SetOf("db"));
+        Settle(BuildSet("db"));
 
         _session.Offer(new ResourceSet(new RenderBudget(0)) { KeptListeners = { "in" } }, isPartial: true);
 
@@ -170,7 +170,7 @@ public sealed class DeltaSessionTests
     [Fact]
     public void Partial_configuration_removes_a_listener_that_is_not_kept()
     {
-        Settle(SetOf("db"));
+        Settle(BuildSet("db"));
 
         _session.Offer(new ResourceSet(new RenderBudget(0)), isPartial: true);
 
@@ -181,8 +181,8 @@ public sealed class DeltaSessionTests
     public void Changed_listener_is_sent_with_its_unchanged_routes()
     {
         _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Route.Url(), Subscribe = { "routes" } });
-        Settle(SetOf("db"));
-        _session.Offer(SetOf("cache"), isPartial: false);
+        Settle(BuildSet("db"));
+        _session.Offer(BuildSet("cache"), isPartial: false);
         QueryResult(Expect(ResourceType.Cluster, "cache"));
 
         Expect(ResourceType.Listener, "in");
@@ -193,7 +193,7 @@ public sealed class DeltaSessionTests
     [Fact]
     public void A_secret_is_sent_when_a_listener_has_asked_for_it()
     {
-        var resources = SetOf("db");
+        var resources = BuildSet("db");
         resources.Add(new Secret { Name = "files" });
         Settle(resources);
 
@@ -219,7 +219,7 @@ public sealed class DeltaSessionTests
         }
         else
         {
-            _session.Offer(SetOf("cache"), isPartial: false);
+            _session.Offer(BuildSet("cache"), isPartial: false);
             _session.Next();
         }
 
@@ -238,7 +238,7 @@ public sealed class DeltaSessionTests
     [MethodImpl(MethodImplOptions.NoInlining)]
     private WeakReference[] Send(bool isAcknowledged)
     {
-        var resources = SetOf("db");
+        var resources = BuildSet("db");
         _session.Offer(resources, isPartial: false);
         while (_session.Next() is { } response && isAcknowledged)
         {
@@ -253,7 +253,7 @@ public sealed class DeltaSessionTests
     }
 
     /// <summary>A cluster, a listener that changes with it, and routes that do not.</summary>
-    private static ResourceSet SetOf(string cluster)
+    private static ResourceSet BuildSet(string cluster)
     {
         var set = new ResourceSet(new RenderBudget(1 << 20));
         set.Add(new Cluster { Name = cluster });

@@ -82,7 +82,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
             async () =>
             {
                 using var fault = new CancellationTokenSource(gateway.FaultAfter, gateway.World);
-                var server = ServerOf(lone, gateway.World, fault.Token);
+                var server = CreateServer(lone, gateway.World, fault.Token);
                 using var stream = new ProxyStream(server, Secret);
                 var first = await Task.WhenAny(
                     server.Graph.RunAsync(CancellationToken.None),
@@ -99,7 +99,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         return outcome;
     }
 
-    private static XdsServer ServerOf(LoneAgent lone, TimeProvider time, CancellationToken fault) =>
+    private static XdsServer CreateServer(LoneAgent lone, TimeProvider time, CancellationToken fault) =>
         new(
             lone.Agent,
             new XdsSeams

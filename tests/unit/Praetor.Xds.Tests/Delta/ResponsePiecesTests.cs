@@ -28,7 +28,7 @@ public sealed class ResponsePiecesTests
             ControlPlane = new() { Identifier = "c" },
         };
 
-        byte[] bytes = [.. ResponsePieces.Of(response).SelectMany(static it => it.ToArray())];
+        byte[] bytes = [.. ResponsePieces.Split(response).SelectMany(static it => it.ToArray())];
 
         Assert.Equal(response, DeltaResponse.Parser.ParseFrom(bytes));
         Assert.Equal(response.CalculateSize(), bytes.Length);

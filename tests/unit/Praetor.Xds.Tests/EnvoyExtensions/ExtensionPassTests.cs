@@ -34,17 +34,17 @@ public sealed class ExtensionPassTests
     public void Extension_filter_is_placed_after_the_intentions_and_before_the_router(string place, string filters) =>
         Assert.Equal(
             filters,
-            With(Of("ext-authz", $"'InsertOptions':{{{place}}},'Config':{{{Grpc}}}")).FiltersOf(Public)
+            With(FormatExtension("ext-authz", $"'InsertOptions':{{{place}}},'Config':{{{Grpc}}}")).FormatFilters(Public)
         );
 
     [Fact]
     public void Outbound_ext_authz_applies_to_HTTP_and_TCP_upstreams_but_not_to_the_public_listener()
     {
-        var proxy = With(Of("ext-authz", $"'ListenerType':'outbound','Config':{{{Grpc}}}"));
+        var proxy = With(FormatExtension("ext-authz", $"'ListenerType':'outbound','Config':{{{Grpc}}}"));
 
         Assert.Equal(
             ["ext_authz router", "ext_authz tcp_proxy", Plain],
-            [proxy.FiltersOf("a:"), proxy.FiltersOf("b:"), proxy.FiltersOf(Public)]
+            [proxy.FormatFilters("a:"), proxy.FormatFilters("b:"), proxy.FormatFilters(Public)]
         );
     }
 
@@ -66,7 +66,7 @@ public sealed class ExtensionPassTests
         var optional = With($"{{{Lambda}}}");
         var required = With($"{{{Lambda},'Required':true}}");
 
-        Assert.Equal(Plain, optional.FiltersOf(Public));
+        Assert.Equal(Plain, optional.FormatFilters(Public));
         Assert.Contains("AWS Lambda", Assert.Single(optional.State.Notes), StringComparison.Ordinal);
         Assert.Contains("AWS Lambda", required.Resources.Rejection, StringComparison.Ordinal);
     }
@@ -75,12 +75,12 @@ public sealed class ExtensionPassTests
     public void Two_local_services_get_a_cluster_each()
     {
         var proxy = With(
-            Of("ext-authz", $"'Config':{{{Grpc}}}"),
-            Of("ext-authz", "'Config':{'HttpService':{'Target':{'URI':'http://[::1]:7'}}}")
+            FormatExtension("ext-authz", $"'Config':{{{Grpc}}}"),
+            FormatExtension("ext-authz", "'Config':{'HttpService':{'Target':{'URI':'http://[::1]:7'}}}")
         );
 
-        var second = proxy.ManagerOf(Public).HttpFilters[^2].TypedConfig.Unpack<ExtAuthz>();
-        var called = proxy.ClusterOf(second.HttpService.ServerUri.Cluster).LoadAssignment.Endpoints[0].LbEndpoints[0];
+        var second = proxy.UnpackManager(Public).HttpFilters[^2].TypedConfig.Unpack<ExtAuthz>();
+        var called = proxy.ParseCluster(second.HttpService.ServerUri.Cluster).LoadAssignment.Endpoints[0].LbEndpoints[0];
         Assert.Equal("::1", called.Endpoint.Address.SocketAddress.Address);
         Assert.Contains("local_ext_authz", proxy.Resources[ResourceType.Cluster].Keys);
     }
@@ -95,18 +95,18 @@ public sealed class ExtensionPassTests
         var header = $"[{{'Key':'k','Value':'{format}'}}]";
         string[] extensions =
         [
-            Of(
+            FormatExtension(
                 "ext-authz",
                 "'Config':{'GrpcService':{'Target':{'URI':'localhost:1'},'InitialMetadata':" + header + "}}"
             ),
-            Of(
+            FormatExtension(
                 "ext-authz",
                 "'Config':{'HttpService':{'Target':{'URI':'localhost:1'},'AuthorizationRequest':{'HeadersToAdd':"
                     + header
                     + "}}}"
             ),
-            Of("otel-access-logging", $"'Config':{{{Grpc},'Body':'{format}'}}"),
-            Of("otel-access-logging", "'Config':{" + Grpc + ",'Attributes':{'k':'" + format + "'}}"),
+            FormatExtension("otel-access-logging", $"'Config':{{{Grpc},'Body':'{format}'}}"),
+            FormatExtension("otel-access-logging", "'Config':{" + Grpc + ",'Attributes':{'k':'" + format + "'}}"),
         ];
 
         Assert.All(extensions, it => Assert.Equal(isAllowed, With(it).State.Notes.Count == 0));
@@ -118,21 +118,21 @@ public sealed class ExtensionPassTests
         var entry = ConfigEntry.Create(
             ConfigEntryKinds.ServiceDefaults,
             Json<ServiceDefaults>(
-                $"{{'Name':'a','EnvoyExtensions':[{Of("lua", "'Listener':'outbound','Script':'x'")}]}}"
+                $"{{'Name':'a','EnvoyExtensions':[{FormatExtension("lua", "'Listener':'outbound','Script':'x'")}]}}"
             )
         );
 
-        Assert.Equal("router", new RenderedSidecar(Http, entry).FiltersOf("a:"));
+        Assert.Equal("router", new RenderedSidecar(Http, entry).FormatFilters("a:"));
     }
 
     [Fact]
     public void Extensions_that_copy_too_much_are_omitted_and_the_proxy_is_still_served()
     {
-        var large = Of("lua", $"'Listener':'inbound','Script':'{new string('x', 100_000)}'");
+        var large = FormatExtension("lua", $"'Listener':'inbound','Script':'{new string('x', 100_000)}'");
 
         var proxy = With([.. Enumerable.Repeat(large, 30)]);
 
-        Assert.InRange(proxy.ManagerOf(Public).HttpFilters.Count, 20, 30);
+        Assert.InRange(proxy.UnpackManager(Public).HttpFilters.Count, 20, 30);
         Assert.All(proxy.State.Notes, it => Assert.Contains("larger than", it, StringComparison.Ordinal));
         Assert.NotEmpty(proxy.State.Notes);
     }
@@ -155,7 +155,7 @@ public sealed class ExtensionPassTests
             EnvoyVersion = new(1, 26, 4),
         };
 
-        Assert.Equal(holds ? "rbac header_to_metadata lua router" : Plain, proxy.FiltersOf(Public));
+        Assert.Equal(holds ? "rbac header_to_metadata lua router" : Plain, proxy.FormatFilters(Public));
     }
 
     [Theory]
@@ -165,13 +165,13 @@ public sealed class ExtensionPassTests
     [InlineData("connect-proxy", "api-gateway", false)]
     public void A_script_changes_only_the_kind_of_proxy_that_it_names(string kind, string named, bool changes)
     {
-        var script = Of("lua", $"'ProxyType':'{named}','Listener':'outbound','Script':'x'");
+        var script = FormatExtension("lua", $"'ProxyType':'{named}','Listener':'outbound','Script':'x'");
         var proxy = new ProxyRegistration(
             Json<NodeService>($"{{'Kind':'{kind}','Proxy':{{'EnvoyExtensions':[{script}]}}}}")
         );
         var plain = With().Resources;
 
-        var state = new GivenNodes([]).StateOf(
+        var state = new GivenNodes([]).ResolveState(
             new Rendering<ResourceSet>(context => ExtensionPass.Apply(context, proxy, envoy: null, plain))
         );
 
@@ -182,41 +182,41 @@ public sealed class ExtensionPassTests
     public void A_plugin_for_TCP_is_a_network_filter()
     {
         var proxy = With(
-            Of(
+            FormatExtension(
                 "wasm",
                 "'Protocol':'tcp','ListenerType':'outbound','PluginConfig':{'VmConfig':{'Code':{'Local':{'Filename':'/p'}}}}"
             )
         );
 
-        Assert.Equal(("router", "wasm tcp_proxy"), (proxy.FiltersOf("a:"), proxy.FiltersOf("b:")));
+        Assert.Equal(("router", "wasm tcp_proxy"), (proxy.FormatFilters("a:"), proxy.FormatFilters("b:")));
     }
 
     [Fact]
     public void Requests_and_connections_are_logged_to_a_collector()
     {
         var proxy = With(
-            Of(
+            FormatExtension(
                 "otel-access-logging",
                 "'ListenerType':'outbound','Config':{'GrpcService':{'Target':{'Service':{'Name':'b'}}},'Attributes':{'code':'%RESPONSE_CODE%'}}"
             )
         );
 
-        var log = Assert.Single(proxy.ManagerOf("a:").AccessLog);
+        var log = Assert.Single(proxy.UnpackManager("a:").AccessLog);
         var config = log.TypedConfig.Unpack<OpenTelemetryAccessLogConfig>();
-        Assert.Equal(proxy.ClusterOf("b.").Name, config.CommonConfig.GrpcService.EnvoyGrpc.ClusterName);
+        Assert.Equal(proxy.ParseCluster("b.").Name, config.CommonConfig.GrpcService.EnvoyGrpc.ClusterName);
         Assert.Equal("%RESPONSE_CODE%", Assert.Single(config.Attributes.Values).Value.StringValue);
         Assert.Equal(
             log,
-            Assert.Single(proxy.ListenerOf("b:").FilterChains[0].Filters[0].TypedConfig.Unpack<TcpProxy>().AccessLog)
+            Assert.Single(proxy.ParseListener("b:").FilterChains[0].Filters[0].TypedConfig.Unpack<TcpProxy>().AccessLog)
         );
-        Assert.Empty(proxy.ManagerOf(Public).AccessLog);
+        Assert.Empty(proxy.UnpackManager(Public).AccessLog);
     }
 
     [Fact]
     public void Faults_are_injected_into_shares_of_the_requests()
     {
         var proxy = With(
-            Of(
+            FormatExtension(
                 "fault-injection",
                 "'Config':{'Delay':{'Duration':'2s','Percentage':0.1},'Abort':{'GrpcStatus':14,'Percentage':100},'Bandwidth':{'Limit':8,'Percentage':5}}"
             )
@@ -229,7 +229,7 @@ public sealed class ExtensionPassTests
             """;
         Assert.Equal(
             HTTPFault.Parser.ParseJson(expected.Replace('\'', '"')),
-            proxy.ManagerOf(Public).HttpFilters[^2].TypedConfig.Unpack<HTTPFault>()
+            proxy.UnpackManager(Public).HttpFilters[^2].TypedConfig.Unpack<HTTPFault>()
         );
     }
 
@@ -241,11 +241,11 @@ public sealed class ExtensionPassTests
     public void Incomplete_or_contradictory_fault_settings_are_rejected(string config, string cause) =>
         Assert.Contains(
             cause,
-            Assert.Single(With(Of("fault-injection", $"'Config':{{{config}}}")).State.Notes),
+            Assert.Single(With(FormatExtension("fault-injection", $"'Config':{{{config}}}")).State.Notes),
             StringComparison.Ordinal
         );
 
-    internal static string Of(string name, string arguments) =>
+    internal static string FormatExtension(string name, string arguments) =>
         $"{{'Name':'builtin/{name}','Arguments':{{{arguments}}}}}";
 
     private static RenderedSidecar With(params string[] extensions) =>

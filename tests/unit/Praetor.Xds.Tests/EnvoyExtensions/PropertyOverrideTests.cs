@@ -91,7 +91,7 @@ public sealed class PropertyOverrideTests
                 Patch(Outbound, "/outlier_detection", "null"),
                 Patch(Outbound, "/upstream_connection_options/tcp_keepalive", "null"),
             ])
-            .ClusterOf("b.");
+            .ParseCluster("b.");
 
         Assert.Equal(Cluster.Types.LbPolicy.Random, cluster.LbPolicy);
         Assert.Equal(2.5, cluster.CommonLbConfig.HealthyPanicThreshold.Value);
@@ -118,7 +118,7 @@ public sealed class PropertyOverrideTests
             )
         );
 
-        Assert.Equal((false, true), (proxy.ClusterOf("b.").RespectDnsTtl, proxy.ClusterOf("c.").RespectDnsTtl));
+        Assert.Equal((false, true), (proxy.ParseCluster("b.").RespectDnsTtl, proxy.ParseCluster("c.").RespectDnsTtl));
     }
 
     private static string Patch(string filter, string path, string value) =>
@@ -126,7 +126,7 @@ public sealed class PropertyOverrideTests
 
     private static RenderedSidecar With(string[] patches, params ConfigEntry[] entries) =>
         new(
-            $"{Http},'EnvoyExtensions':[{ExtensionPassTests.Of("property-override", $"'Patches':[{string.Join(',', patches)}]")}]",
+            $"{Http},'EnvoyExtensions':[{ExtensionPassTests.FormatExtension("property-override", $"'Patches':[{string.Join(',', patches)}]")}]",
             entries
         );
 }

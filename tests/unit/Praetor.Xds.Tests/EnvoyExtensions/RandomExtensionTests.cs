@@ -58,7 +58,7 @@ public sealed class RandomExtensionTests
             if (extended.Rejection is null)
             {
                 var plain = Render(service with { Proxy = service.Proxy with { EnvoyExtensions = null } });
-                Assert.Equal(ProtectionOf(plain), ProtectionOf(extended));
+                Assert.Equal(CollectProtection(plain), CollectProtection(extended));
                 changed += extended.IsSameAs(plain) ? 0 : 1;
             }
         }
@@ -67,14 +67,14 @@ public sealed class RandomExtensionTests
 
         ResourceSet Render(NodeService service) =>
             Assert.IsType<ResourceSet>(
-                keys.StateOf(new ProxyResources(new ProxyRegistration(service)) { EnvoyVersion = new(1, 26, 0) }).Value
+                keys.ResolveState(new ProxyResources(new ProxyRegistration(service)) { EnvoyVersion = new(1, 26, 0) }).Value
             );
     }
 
     /// <summary>
     /// All transport sockets, and of the public listener the first filter and whether it normalizes paths.
     /// </summary>
-    private static List<object?> ProtectionOf(ResourceSet resources)
+    private static List<object?> CollectProtection(ResourceSet resources)
     {
         var sockets = resources[ResourceType.Cluster]
             .Values.Select(it => Cluster.Parser.ParseFrom(it.Message.Resource.Value).TransportSocket);

@@ -43,8 +43,8 @@ public sealed class ApiProxyTests
             )
         );
 
-        Assert.Equal(fails, RoutesOf(gateway)[0].DirectResponse is not null);
-        Assert.Equal("default", IssuersOf(RoutesOf(gateway)[^1]));
+        Assert.Equal(fails, ListRoutes(gateway)[0].DirectResponse is not null);
+        Assert.Equal("default", FormatIssuers(ListRoutes(gateway)[^1]));
     }
 
     /// <summary>
@@ -64,8 +64,8 @@ public sealed class ApiProxyTests
             )
         );
 
-        Assert.NotNull(RoutesOf(gateway)[^2].DirectResponse);
-        Assert.Equal("default", IssuersOf(RoutesOf(gateway)[^1]));
+        Assert.NotNull(ListRoutes(gateway)[^2].DirectResponse);
+        Assert.Equal("default", FormatIssuers(ListRoutes(gateway)[^1]));
     }
 
     /// <summary>The rules are one without a policy, one with its own, and one with a policy of a service too.</summary>
@@ -83,10 +83,10 @@ public sealed class ApiProxyTests
             """
         );
 
-        var manager = ManagerOf(Assert.Single(gateway.Listeners).FilterChains[0]);
+        var manager = UnpackManager(Assert.Single(gateway.Listeners).FilterChains[0]);
         Assert.Equal(["jwt_authn", "rbac", "router"], manager.HttpFilters.Select(it => it.Name.Split('.')[^1]));
         Assert.Equal(("80_jwt", true), (manager.Rds.RouteConfigName, manager.NormalizePath));
-        Assert.Equal(required, string.Join('|', RoutesOf(gateway).Select(IssuersOf)));
+        Assert.Equal(required, string.Join('|', ListRoutes(gateway).Select(FormatIssuers)));
     }
 
     [Theory]
@@ -106,7 +106,7 @@ public sealed class ApiProxyTests
             Entry<ServiceResolver>(ConfigEntryKinds.ServiceResolver, "{'Name':'tcp','DefaultSubset':'none'}")
         );
 
-        var first = RoutesOf(gateway)[0];
+        var first = ListRoutes(gateway)[0];
         Assert.Equal((500u, pattern), (first.DirectResponse.Status, first.Match.SafeRegex?.Regex ?? ""));
     }
 
@@ -122,7 +122,7 @@ public sealed class ApiProxyTests
             """
         );
 
-        var route = Assert.Single(RoutesOf(gateway));
+        var route = Assert.Single(ListRoutes(gateway));
         Assert.Equal(
             (3u, "retriable-status-codes"),
             (route.Route_.RetryPolicy.NumRetries, route.Route_.RetryPolicy.RetryOn)
@@ -132,7 +132,7 @@ public sealed class ApiProxyTests
             ("service", "r"),
             (Assert.Single(route.ResponseHeadersToAdd).Header.Value, Assert.Single(route.ResponseHeadersToRemove))
         );
-        Assert.Equal(96u, ManagerOf(gateway.Listeners[0].FilterChains[0]).MaxRequestHeadersKb);
+        Assert.Equal(96u, UnpackManager(gateway.Listeners[0].FilterChains[0]).MaxRequestHeadersKb);
     }
 
     [Fact]
@@ -149,7 +149,7 @@ public sealed class ApiProxyTests
 
         Assert.Equal(
             ["a500", "b2000", "c7500"],
-            RoutesOf(gateway)[0].Route_.WeightedClusters.Clusters.Select(it => $"{it.Name[0]}{it.Weight}")
+            ListRoutes(gateway)[0].Route_.WeightedClusters.Clusters.Select(it => $"{it.Name[0]}{it.Weight}")
         );
     }
 
@@ -174,10 +174,10 @@ public sealed class ApiProxyTests
         );
         Assert.All(
             chains,
-            it => Assert.Equal(TlsParameters.Types.TlsProtocol.Tlsv13, TlsOf(it).TlsParams.TlsMinimumProtocolVersion)
+            it => Assert.Equal(TlsParameters.Types.TlsProtocol.Tlsv13, UnpackTls(it).TlsParams.TlsMinimumProtocolVersion)
         );
         var secret = Assert.Single(gateway.Secrets);
-        Assert.Equal(secret.Name, Assert.Single(TlsOf(chains[2]).TlsCertificateSdsSecretConfigs).Name);
+        Assert.Equal(secret.Name, Assert.Single(UnpackTls(chains[2]).TlsCertificateSdsSecretConfigs).Name);
         Assert.Equal(
             ("/c", "/k"),
             (secret.TlsCertificate.CertificateChain.Filename, secret.TlsCertificate.PrivateKey.Filename)
@@ -230,11 +230,11 @@ public sealed class ApiProxyTests
             );
     }
 
-    private static List<Route> RoutesOf(RenderedGateway gateway) =>
+    private static List<Route> ListRoutes(RenderedGateway gateway) =>
         [.. Assert.Single(Assert.Single(gateway.Routes).VirtualHosts).Routes];
 
     /// <summary>Those that a request needs, all of them.</summary>
-    private static string IssuersOf(Route route)
+    private static string FormatIssuers(Route route)
     {
         if (
             route.TypedPerFilterConfig.GetValueOrDefault("envoy.filters.http.rbac")?.Unpack<RBACPerRoute>().Rbac.Rules

@@ -18,7 +18,7 @@ public sealed class BindAddressTests
         );
 
         var gateway = new RenderedGateway(
-            new GivenNodes([]).StateOf(new ProxyResources(new ProxyRegistration(service)))
+            new GivenNodes([]).ResolveState(new ProxyResources(new ProxyRegistration(service)))
         );
 
         Assert.Contains(gateway.Listeners, static it => it.Name == "lan:10.0.0.1:1");

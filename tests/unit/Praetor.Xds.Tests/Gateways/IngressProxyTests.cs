@@ -28,7 +28,7 @@ public sealed class IngressProxyTests
 
         Assert.Equal(
             "gw *.ingress.consul *.ingress.dc1.consul x.org X.org y.org\n",
-            TlsOf(chain).TlsCertificates[0].CertificateChain.InlineString
+            UnpackTls(chain).TlsCertificates[0].CertificateChain.InlineString
         );
     }
 
@@ -100,7 +100,7 @@ public sealed class IngressProxyTests
 
         Assert.Equal(
             "gw *.ingress.consul *.ingress.dc1.consul x.org\n",
-            TlsOf(chain).TlsCertificates[0].CertificateChain.InlineString
+            UnpackTls(chain).TlsCertificates[0].CertificateChain.InlineString
         );
     }
 

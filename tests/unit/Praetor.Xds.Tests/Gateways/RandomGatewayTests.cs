@@ -68,11 +68,11 @@ public sealed class RandomGatewayTests
         foreach (var seed in TestSeeds.Range(0, 100))
         {
             var random = new Random(seed);
-            var keys = DetailsOf(random);
+            var keys = GenerateDetails(random);
             var service = GivenNodes.Choose<NodeService>(Registration, random) with { Kind = kind };
             var proxy = new ProxyResources(new ProxyRegistration(service));
 
-            var (first, second) = (keys.StateOf(proxy), keys.StateOf(proxy));
+            var (first, second) = (keys.ResolveState(proxy), keys.ResolveState(proxy));
 
             Assert.True(
                 first.Value is ResourceSet resources && resources.IsSameAs(Assert.IsType<ResourceSet>(second.Value)),
@@ -100,19 +100,19 @@ public sealed class RandomGatewayTests
             && gateway
                 .Routes.SelectMany(it => it.VirtualHosts)
                 .SelectMany(it => it.Routes)
-                .SelectMany(ClustersOf)
+                .SelectMany(ListClusters)
                 .All(clusters.Contains);
 
         static bool AreDistinct(IEnumerable<string> names) =>
             names.CountBy(it => it, StringComparer.OrdinalIgnoreCase).All(it => it.Value == 1);
 
-        static IEnumerable<string> ClustersOf(Route route) =>
+        static IEnumerable<string> ListClusters(Route route) =>
             route.Route_ is not { } action
                 ? []
                 : action.WeightedClusters?.Clusters.Select(it => it.Name) ?? [action.Cluster];
     }
 
-    private static GivenNodes DetailsOf(Random random)
+    private static GivenNodes GenerateDetails(Random random)
     {
         EntryReference[] routes =
         [

@@ -18,7 +18,7 @@ internal sealed class RenderedGateway(NodeState state)
 {
     public RenderedGateway(string kind, GivenNodes keys, string meshGatewayMode = "")
         : this(
-            keys.StateOf(
+            keys.ResolveState(
                 new ProxyResources(
                     new ProxyRegistration(
                         new NodeService
@@ -55,10 +55,10 @@ internal sealed class RenderedGateway(NodeState state)
         where T : IJsonRecord<T>, IWireRecord<T> =>
         ConfigEntry.Create(kind, GivenNodes.Choose<T>(text, random ?? new Random(0)));
 
-    public static HttpConnectionManager ManagerOf(FilterChain chain) =>
+    public static HttpConnectionManager UnpackManager(FilterChain chain) =>
         chain.Filters[^1].TypedConfig.Unpack<HttpConnectionManager>();
 
-    public static CommonTlsContext TlsOf(FilterChain chain) =>
+    public static CommonTlsContext UnpackTls(FilterChain chain) =>
         chain.TransportSocket.TypedConfig.Unpack<DownstreamTlsContext>().CommonTlsContext;
 
     private List<T> All<T>(ResourceType type)

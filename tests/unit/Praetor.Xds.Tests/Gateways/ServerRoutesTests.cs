@@ -22,9 +22,9 @@ public sealed class ServerRoutesTests
                 "*.server.dc3.consul server.dc3.consul",
                 "s1.server.dc1.consul s1.server.dc1.consul",
             ],
-            RoutesOf(gateway)
+            ListRoutes(gateway)
         );
-        Assert.Equal(["s1.server.dc1.consul", "server.dc1.consul", "server.dc3.consul"], ServerClustersOf(gateway));
+        Assert.Equal(["s1.server.dc1.consul", "server.dc1.consul", "server.dc3.consul"], ListServerClusters(gateway));
         Assert.Equal("", gateway.Notes);
     }
 
@@ -33,8 +33,8 @@ public sealed class ServerRoutesTests
     {
         var gateway = Render("0", denies: static _ => false);
 
-        Assert.Equal(["*.dc2.internal.td.consul dc2.internal.td.consul"], RoutesOf(gateway));
-        Assert.Empty(ServerClustersOf(gateway));
+        Assert.Equal(["*.dc2.internal.td.consul dc2.internal.td.consul"], ListRoutes(gateway));
+        Assert.Empty(ListServerClusters(gateway));
     }
 
     [Fact]
@@ -45,12 +45,12 @@ public sealed class ServerRoutesTests
             StringComparison.Ordinal
         );
 
-    private static IEnumerable<string> RoutesOf(RenderedGateway gateway) =>
+    private static IEnumerable<string> ListRoutes(RenderedGateway gateway) =>
         from chain in Assert.Single(gateway.Listeners).FilterChains
         where chain.FilterChainMatch is not null
         select $"{chain.FilterChainMatch.ServerNames[0]} {chain.Filters[^1].TypedConfig.Unpack<TcpProxy>().Cluster}";
 
-    private static IEnumerable<string> ServerClustersOf(RenderedGateway gateway) =>
+    private static IEnumerable<string> ListServerClusters(RenderedGateway gateway) =>
         gateway
             .Clusters.Select(static it => it.Name)
             .Where(static it => it.Contains("server.", StringComparison.Ordinal))
@@ -67,6 +67,6 @@ public sealed class ServerRoutesTests
             Meta = new SortedList<string, string> { ["consul-wan-federation"] = mark },
         };
         var keys = new GivenNodes([]) { Hosts = ["10.0.0.2"], Denies = denies };
-        return new(keys.StateOf(new ProxyResources(new ProxyRegistration(service))));
+        return new(keys.ResolveState(new ProxyResources(new ProxyRegistration(service))));
     }
 }

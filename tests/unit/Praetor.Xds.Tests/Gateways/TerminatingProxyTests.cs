@@ -23,7 +23,7 @@ public sealed class TerminatingProxyTests
 
         var gateway = new RenderedGateway(Kind, new([]) { Links = Links("a", "b"), Denies = denied.Equals });
 
-        Assert.Equal([$"b{Ending}"], NamesOf(gateway));
+        Assert.Equal([$"b{Ending}"], ListNames(gateway));
         Assert.Equal([$"b{Ending}"], gateway.Clusters.Select(it => it.Name));
         Assert.Contains(denied.Subject, gateway.Notes, StringComparison.Ordinal);
     }
@@ -38,8 +38,8 @@ public sealed class TerminatingProxyTests
         var given = new GivenNodes([resolver]) { Links = Links("a", "b") };
         var entrances = new LinkEntrances(new("gw", new(new(), "", default)), given.Links[0]);
 
-        Assert.Empty(Assert.IsType<List<Entrance>>(given.StateOf(entrances).Value));
-        Assert.Equal([$"b{Ending}"], NamesOf(new RenderedGateway(Kind, given)));
+        Assert.Empty(Assert.IsType<List<Entrance>>(given.ResolveState(entrances).Value));
+        Assert.Equal([$"b{Ending}"], ListNames(new RenderedGateway(Kind, given)));
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class TerminatingProxyTests
 
         var gateway = new RenderedGateway(Kind, new([resolver]) { Links = Links("a", "v.a", "x*") });
 
-        Assert.Equal([$"a{Ending}", $"v.a{Ending}"], NamesOf(gateway));
+        Assert.Equal([$"a{Ending}", $"v.a{Ending}"], ListNames(gateway));
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class TerminatingProxyTests
             .Single(new RenderedGateway(Kind, new([AllHttp]) { Links = Links("a") }).Listeners)
             .FilterChains;
 
-        Assert.True(ManagerOf(chains[0]).NormalizePath);
+        Assert.True(UnpackManager(chains[0]).NormalizePath);
         Assert.Equal("raw_buffer", chains[1].FilterChainMatch.TransportProtocol);
     }
 
@@ -98,6 +98,6 @@ public sealed class TerminatingProxyTests
             }),
         ];
 
-    private static IEnumerable<string> NamesOf(RenderedGateway gateway) =>
+    private static IEnumerable<string> ListNames(RenderedGateway gateway) =>
         Assert.Single(gateway.Listeners).FilterChains.SelectMany(it => it.FilterChainMatch.ServerNames);
 }

@@ -68,7 +68,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
         using var few = Follow("few", Authorizer.DenyAll);
 
         Assert.Null(few.Read().Value);
-        Assert.Equal("few", _graph.QueryScopeOf((await AskedAsync()).Node, attempt: 0)?.Token);
+        Assert.Equal("few", _graph.ChooseQueryScope((await AskedAsync()).Node, attempt: 0)?.Token);
     }
 
     /// <summary>
@@ -90,30 +90,30 @@ public sealed class RenderGraphTests : IAsyncDisposable
     )
     {
         var endpoints = new LoadAssignment("db", new MeshInstancesQuery("db", "dc2", ""));
-        using var one = _graph.Follow(endpoints, "one", PermissionsOf(first), static () => { });
+        using var one = _graph.Follow(endpoints, "one", BuildPermissions(first), static () => { });
         one.Read();
         var query = (await AskedAsync()).Node;
         QueryResult(query, new Instances("", "", []));
 
-        using var two = _graph.Follow(endpoints, "two", PermissionsOf(second), static () => { });
+        using var two = _graph.Follow(endpoints, "two", BuildPermissions(second), static () => { });
 
         Assert.NotNull(one.Read().Value);
         Assert.Same(isShared ? one.Read().Value : null, two.Read().Value);
-        Assert.Equal(first == "local" ? "" : "one", _graph.QueryScopeOf(query, attempt: 0)?.Token);
+        Assert.Equal(first == "local" ? "" : "one", _graph.ChooseQueryScope(query, attempt: 0)?.Token);
     }
 
     [Fact]
     public async Task Shared_cross_datacenter_query_never_falls_back_to_a_local_token()
     {
         var gateways = new MeshGatewaysQuery("dc2");
-        var first = _graph.Follow(gateways, "first", PermissionsOf("global"), static () => { });
+        var first = _graph.Follow(gateways, "first", BuildPermissions("global"), static () => { });
         var query = (await AskedAsync()).Node;
-        using var local = _graph.Follow(gateways, "local", PermissionsOf("local"), static () => { });
-        using var second = _graph.Follow(gateways, "second", PermissionsOf("global"), static () => { });
+        using var local = _graph.Follow(gateways, "local", BuildPermissions("local"), static () => { });
+        using var second = _graph.Follow(gateways, "second", BuildPermissions("global"), static () => { });
 
         first.Dispose();
 
-        Assert.Equal("second", _graph.QueryScopeOf(query, attempt: 0)?.Token);
+        Assert.Equal("second", _graph.ChooseQueryScope(query, attempt: 0)?.Token);
     }
 
     /// <summary>
@@ -125,7 +125,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
         using var older = _graph.Follow(new Capitals(), "older", Authorizer.ManageAll, static () => { });
         using var lease = Follow("own", Authorizer.ManageAll);
 
-        Assert.Equal("own", _graph.QueryScopeOf((await AskedAsync()).Node, attempt: 0)?.Token);
+        Assert.Equal("own", _graph.ChooseQueryScope((await AskedAsync()).Node, attempt: 0)?.Token);
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
         var (node, ended) = await AskedAsync();
 
         one.Dispose();
-        Assert.Equal("two", _graph.QueryScopeOf(node, attempt: 0)?.Token);
+        Assert.Equal("two", _graph.ChooseQueryScope(node, attempt: 0)?.Token);
         Assert.False(ended.IsCancellationRequested);
 
         two.Dispose();
@@ -203,7 +203,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
         return lease;
     }
 
-    private static Authorizer PermissionsOf(string kind) =>
+    private static Authorizer BuildPermissions(string kind) =>
         new(new RuleSet([], allowsByDefault: kind != "narrow"), "")
         {
             Token = new() { Local = kind == "local" },

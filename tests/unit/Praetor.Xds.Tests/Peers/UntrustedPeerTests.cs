@@ -42,7 +42,7 @@ public sealed class UntrustedPeerTests
         PeerBundle[] bundles = [East, new("west", domain, "", [.. new[] { "west\n", root }.Distinct()])];
         var sidecar = new RenderedSidecar("'Mode':''") { Peers = it => it is CallerBundlesQuery ? bundles : null };
 
-        Assert.Equal(trusted, PeersTrustedBy(sidecar.ListenerOf("public_listener").FilterChains[0]));
+        Assert.Equal(trusted, PeersTrustedBy(sidecar.ParseListener("public_listener").FilterChains[0]));
     }
 
     [Fact]
@@ -125,12 +125,12 @@ public sealed class UntrustedPeerTests
             $$"""{'Kind':'mesh-gateway','ID':'gw','Service':'gw','Port':8443,'Proxy':{'Config':{'protocol':'{{own}}'} } }"""
         );
         var gateway = new RenderedGateway(
-            keys.StateOf(new Xds.Resources.ProxyResources(new ProxyRegistration(service)))
+            keys.ResolveState(new Xds.Resources.ProxyResources(new ProxyRegistration(service)))
         );
 
         Assert.Equal(
             offered,
-            string.Join(' ', RenderedGateway.TlsOf(gateway.Listeners[0].FilterChains[0]).AlpnProtocols)
+            string.Join(' ', RenderedGateway.UnpackTls(gateway.Listeners[0].FilterChains[0]).AlpnProtocols)
         );
     }
 
@@ -148,7 +148,7 @@ public sealed class UntrustedPeerTests
         };
         var gateway = new RenderedGateway(ServiceKinds.MeshGateway, keys);
 
-        Assert.Equal(["b.default.default.east.external.td.consul", "*.dc2.internal.td.consul"], NamesOf(gateway));
+        Assert.Equal(["b.default.default.east.external.td.consul", "*.dc2.internal.td.consul"], ListNames(gateway));
         Assert.Contains("the leaf certificate of mesh gateways", gateway.Notes, StringComparison.Ordinal);
     }
 
@@ -158,7 +158,7 @@ public sealed class UntrustedPeerTests
         const string Local = "a.default.dc1.internal.td.consul";
         var peers = Importing("10.0.0.9", new(Local, ["spiffe://td.consul/ns/default/dc/dc1/svc/a"], ""));
 
-        var tls = TlsOf(new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ClusterOf("db.default.east"));
+        var tls = UnpackTls(new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ParseCluster("db.default.east"));
 
         Assert.Equal("", tls.Sni);
         Assert.Equal(
@@ -172,15 +172,15 @@ public sealed class UntrustedPeerTests
     public void Gateway_of_a_peer_is_reached_by_its_host_name()
     {
         var peers = Importing("gateway.east.test", new(EastName, [EastId], ""));
-        var atSidecar = new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ClusterOf("db.default.east");
+        var atSidecar = new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ParseCluster("db.default.east");
 
         Assert.Equal(
             (EastName, "east\n"),
-            (TlsOf(atSidecar).Sni, TlsOf(atSidecar).CommonTlsContext.ValidationContext.TrustedCa.InlineString)
+            (UnpackTls(atSidecar).Sni, UnpackTls(atSidecar).CommonTlsContext.ValidationContext.TrustedCa.InlineString)
         );
         Assert.All(
             [atSidecar, MeshGateway(peers).Clusters.Single(it => it.Name == EastName)],
-            it => Assert.Equal("gateway.east.test", HostOf(it))
+            it => Assert.Equal("gateway.east.test", GetHost(it))
         );
     }
 
@@ -189,7 +189,7 @@ public sealed class UntrustedPeerTests
     {
         var sidecar = new RenderedSidecar("'Mode':''", Redirect);
 
-        Assert.Empty(sidecar.ClusterOf("db.default.east").LoadAssignment.Endpoints);
+        Assert.Empty(sidecar.ParseCluster("db.default.east").LoadAssignment.Endpoints);
         Assert.Contains(
             sidecar.State.Notes,
             it => it.Contains("has sent no usable root certificates", StringComparison.Ordinal)
@@ -214,9 +214,9 @@ public sealed class UntrustedPeerTests
 
         Assert.Equal(
             ["*.dc2.internal.td.consul", servers[2].ServerName, servers[1].ServerName, servers[3].ServerName],
-            NamesOf(gateway)
+            ListNames(gateway)
         );
-        Assert.Equal("gateway.east.test", HostOf(gateway.Clusters.Single(it => it.Name == servers[1].ServerName)));
+        Assert.Equal("gateway.east.test", GetHost(gateway.Clusters.Single(it => it.Name == servers[1].ServerName)));
     }
 
     private static Func<NodeKey, object?> Importing(string host, PeerTerms terms) =>
@@ -235,13 +235,13 @@ public sealed class UntrustedPeerTests
     private static RenderedGateway MeshGateway(Func<NodeKey, object?> peers, params ConfigEntry[] entries) =>
         new(ServiceKinds.MeshGateway, new GivenNodes(entries) { Peers = peers });
 
-    private static IEnumerable<string> NamesOf(RenderedGateway gateway) =>
+    private static IEnumerable<string> ListNames(RenderedGateway gateway) =>
         gateway.Listeners[0].FilterChains.SelectMany(it => it.FilterChainMatch?.ServerNames ?? []);
 
-    private static UpstreamTlsContext TlsOf(Cluster cluster) =>
+    private static UpstreamTlsContext UnpackTls(Cluster cluster) =>
         cluster.TransportSocket.TypedConfig.Unpack<UpstreamTlsContext>();
 
-    private static string HostOf(Cluster cluster)
+    private static string GetHost(Cluster cluster)
     {
         Assert.Equal(Cluster.Types.DiscoveryType.LogicalDns, cluster.Type);
         return cluster.LoadAssignment.Endpoints[0].LbEndpoints[0].Endpoint.Address.SocketAddress.Address;
@@ -252,7 +252,7 @@ public sealed class UntrustedPeerTests
         string.Join(
             ' ',
             RenderedGateway
-                .TlsOf(chain)
+                .UnpackTls(chain)
                 .ValidationContext.CustomValidatorConfig?.TypedConfig.Unpack<SPIFFECertValidatorConfig>()
                 .TrustDomains.Select(it => $"{it.Name}={it.TrustBundle.InlineString.Trim()}")
                 .Where(it => it != "td.consul=roots")

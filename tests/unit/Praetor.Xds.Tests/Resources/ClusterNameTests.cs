@@ -33,7 +33,7 @@ public sealed class ClusterNameTests
             """
         );
         var proxy = new RenderedGateway(
-            new GivenNodes([Resolver]).StateOf(new ProxyResources(new ProxyRegistration(service)))
+            new GivenNodes([Resolver]).ResolveState(new ProxyResources(new ProxyRegistration(service)))
         );
 
         var other = first == "shop" ? second : first;
@@ -107,7 +107,7 @@ public sealed class ClusterNameTests
 
         Assert.Equal(
             $"{service}.default.dc1.internal.td.consul~{service.Length}",
-            new RenderedSidecar("'Mode':''", redirect).ClusterOf(service).Name
+            new RenderedSidecar("'Mode':''", redirect).ParseCluster(service).Name
         );
     }
 

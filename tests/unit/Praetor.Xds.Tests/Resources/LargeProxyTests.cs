@@ -43,7 +43,7 @@ public sealed class LargeProxyTests
         var state = Render(proxy);
 
         Assert.False(state.IsPartial);
-        Assert.Empty(_names.Except(ServicesOf(state)));
+        Assert.Empty(_names.Except(ListServices(state)));
     }
 
     [Theory]
@@ -59,20 +59,20 @@ public sealed class LargeProxyTests
         var state = Render(Transparent);
 
         AssertInboundIsCurrent(state);
-        Assert.Equal(["good"], ServicesOf(state));
+        Assert.Equal(["good"], ListServices(state));
     }
 
     [Fact]
     public void Sidecar_whose_upstreams_are_too_large_in_total_gets_intentions_and_its_leaf_certificate()
     {
         _change = static (key, made) => IsEntryOfLarge(key) ? made with { Bytes = 1 << 20 } : made;
-        var rejections = Rejections.TotalOf(RejectionReason.ProxySize);
+        var rejections = Rejections.GetTotal(RejectionReason.ProxySize);
 
         var state = Render(Transparent);
 
-        Assert.True(Rejections.TotalOf(RejectionReason.ProxySize) > rejections);
+        Assert.True(Rejections.GetTotal(RejectionReason.ProxySize) > rejections);
         AssertInboundIsCurrent(state);
-        Assert.Empty(ServicesOf(state));
+        Assert.Empty(ListServices(state));
         Assert.EndsWith("updates only for its inbound listener", state.Notes[0], StringComparison.Ordinal);
     }
 
@@ -87,7 +87,7 @@ public sealed class LargeProxyTests
         var state = Render($"{Transparent[..^1]},{Fields}}}");
 
         AssertInboundIsCurrent(state);
-        Assert.Equal(["good"], ServicesOf(state));
+        Assert.Equal(["good"], ListServices(state));
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class LargeProxyTests
         _names = [Large[0], "good"];
         _change = static (key, made) => IsEntryOfLarge(key) ? made with { Bytes = 1 << 30 } : made;
 
-        Assert.Equal(["good"], ServicesOf(Render(Terminating)));
+        Assert.Equal(["good"], ListServices(Render(Terminating)));
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class LargeProxyTests
     private static bool IsEntryOfLarge(NodeKey key) =>
         key is ChainQuery or EntriesQuery && key.Subject.Contains("\"evil", StringComparison.Ordinal);
 
-    private static IEnumerable<string> ServicesOf(NodeState state) =>
+    private static IEnumerable<string> ListServices(NodeState state) =>
         Assert.IsType<ResourceSet>(state.Value)[ResourceType.Assignment].Keys.Select(static it => it.Split('.')[0]);
 
     private static void AssertInboundIsCurrent(NodeState state)
@@ -209,15 +209,15 @@ public sealed class LargeProxyTests
                 }
             ),
         };
-        return StateOf(new ProxyResources(new(Json<NodeService>($"{{'ID':'p','Service':'p','Port':9,{proxy}}}"))));
+        return ResolveState(new ProxyResources(new(Json<NodeService>($"{{'ID':'p','Service':'p','Port':9,{proxy}}}"))));
 
-        NodeState StateOf(NodeKey key) =>
+        NodeState ResolveState(NodeKey key) =>
             _states.GetValueOrDefault(key)
             ?? (
                 _states[key] =
                     key is IDerived
-                        ? RenderContext.Render(key, AgentSettings, StateOf, new())
-                        : _change(key, keys.StateOf(key))
+                        ? RenderContext.Render(key, AgentSettings, ResolveState, new())
+                        : _change(key, keys.ResolveState(key))
             );
     }
 }

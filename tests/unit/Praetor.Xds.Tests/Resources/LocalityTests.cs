@@ -22,7 +22,7 @@ public sealed class LocalityTests
         var proxy = new RenderedSidecar(Http, Resolver($"'PrioritizeByLocality':{{'Mode':'{mode}'}}"))
         {
             Locality = new Locality { Region = region, Zone = zone },
-            InstancesOf = _ =>
+            ListInstances = _ =>
                 [
                     .. places.Select(
                         (it, at) =>
@@ -37,7 +37,7 @@ public sealed class LocalityTests
         };
 
         var priorities = proxy
-            .AssignmentOf("b.")
+            .ParseAssignment("b.")
             .Endpoints.Select(it =>
                 $"{it.Priority}:{string.Join(',', it.LbEndpoints.Select(one => one.Endpoint.Address.SocketAddress.PortValue))}"
             );
@@ -58,7 +58,7 @@ public sealed class LocalityTests
         var proxy = new RenderedSidecar(Http, Resolver("'Failover':{'*':{" + failover + "}}"))
         {
             Locality = new Locality { Region = "west" },
-            InstancesOf = query =>
+            ListInstances = query =>
                 query is MeshInstancesQuery { Service: var name }
                     ?
                     [
@@ -76,7 +76,7 @@ public sealed class LocalityTests
             .Range(0, 4)
             .Select(at =>
                 proxy
-                    .AssignmentOf($"failover-target~{at}~")
+                    .ParseAssignment($"failover-target~{at}~")
                     .Endpoints[0]
                     .LbEndpoints[0]
                     .Endpoint.Address.SocketAddress.PortValue

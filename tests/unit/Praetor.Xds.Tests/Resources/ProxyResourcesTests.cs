@@ -17,35 +17,35 @@ public sealed class ProxyResourcesTests
     private const int NodeBytes = 4 * 1024 * 1024;
 
     private readonly AgentSettings _site = new("dc1", AllowsByDefault: false, []);
-    private GivenNodes _watches = new([]) { Hosts = ["10.0.0.1"], Links = [LinkOf("evil"), LinkOf("good")] };
+    private GivenNodes _watches = new([]) { Hosts = ["10.0.0.1"], Links = [BuildLink("evil"), BuildLink("good")] };
 
     [Fact]
     public void Huge_endpoint_lists_of_one_upstream_service_do_not_displace_other_upstreams()
     {
-        var proxy = SidecarOf(
+        var proxy = BuildSidecar(
             Enumerable
                 .Range(0, 100)
                 .Select(it => $"'DestinationName':'evil','Datacenter':'d{it}'")
                 .Append("'DestinationName':'good'")
         );
 
-        var state = StateOf(proxy, (key, made) => key is LoadAssignment ? made with { Bytes = NodeBytes } : made);
+        var state = ResolveState(proxy, (key, made) => key is LoadAssignment ? made with { Bytes = NodeBytes } : made);
 
-        Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
+        Assert.Contains("good.default.dc1.internal.td.consul", ListNames(state, ResourceType.Assignment));
     }
 
     [Fact]
     public void After_the_deadline_a_sidecar_is_configured_without_pending_endpoints_but_still_waits_for_intentions()
     {
-        var proxy = SidecarOf(["'DestinationName':'evil'"]);
+        var proxy = BuildSidecar(["'DestinationName':'evil'"]);
         var overdue = proxy with { IsOverdue = true };
 
-        var state = StateOf(overdue, Late(it => it is InstancesQuery));
+        var state = ResolveState(overdue, Late(it => it is InstancesQuery));
 
-        Assert.Contains("public_listener:0.0.0.0:21000", NamesOf(state, ResourceType.Listener));
+        Assert.Contains("public_listener:0.0.0.0:21000", ListNames(state, ResourceType.Listener));
         Assert.True(state.IsPartial);
-        Assert.True(StateOf(proxy, Late(it => it is InstancesQuery)).IsWaiting);
-        Assert.True(StateOf(overdue, Late(it => it is IntentionsQuery)).IsWaiting);
+        Assert.True(ResolveState(proxy, Late(it => it is InstancesQuery)).IsWaiting);
+        Assert.True(ResolveState(overdue, Late(it => it is IntentionsQuery)).IsWaiting);
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class ProxyResourcesTests
             Port = 8443,
         };
 
-        var state = StateOf(
+        var state = ResolveState(
             new ProxyResources(new ProxyRegistration(gateway)) { IsOverdue = true },
             Late(it => it is MeshInstancesQuery { Service: "evil" })
         );
@@ -81,22 +81,22 @@ public sealed class ProxyResourcesTests
         _watches = new([ConfigEntry.Create(ConfigEntryKinds.IngressGateway, entry)]) { Hosts = ["10.0.0.1"] };
         var gateway = new NodeService { Kind = ServiceKinds.IngressGateway, Service = "gw" };
 
-        var state = StateOf(
+        var state = ResolveState(
             new ProxyResources(new ProxyRegistration(gateway)) { IsOverdue = true },
             static (key, made) => key is DerivedBackend ? made with { IsWaiting = true } : made
         );
 
-        Assert.Equal(["good:0.0.0.0:80"], NamesOf(state, ResourceType.Listener));
+        Assert.Equal(["good:0.0.0.0:80"], ListNames(state, ResourceType.Listener));
     }
 
-    private static GatewayService LinkOf(string service) =>
+    private static GatewayService BuildLink(string service) =>
         new()
         {
             Service = new() { Name = service },
             GatewayKind = ServiceKinds.TerminatingGateway,
         };
 
-    private static ProxyResources SidecarOf(IEnumerable<string> upstreams)
+    private static ProxyResources BuildSidecar(IEnumerable<string> upstreams)
     {
         var listed = string.Join(',', upstreams.Select((it, at) => $"{{{it},'LocalBindPort':{at + 1}}}"));
         return new(
@@ -114,12 +114,12 @@ public sealed class ProxyResourcesTests
     private static Func<NodeKey, NodeState, NodeState> Late(Func<NodeKey, bool> isLate) =>
         (key, made) => isLate(key) ? new NodeState { IsWaiting = true } : made;
 
-    private static IEnumerable<string> NamesOf(NodeState state, ResourceType type) =>
+    private static IEnumerable<string> ListNames(NodeState state, ResourceType type) =>
         Assert.IsType<ResourceSet>(state.Value)[type].Keys;
 
-    private NodeState StateOf(NodeKey key, Func<NodeKey, NodeState, NodeState> change) =>
+    private NodeState ResolveState(NodeKey key, Func<NodeKey, NodeState, NodeState> change) =>
         change(
             key,
-            key is IDerived ? RenderContext.Render(key, _site, it => StateOf(it, change), new()) : _watches.StateOf(key)
+            key is IDerived ? RenderContext.Render(key, _site, it => ResolveState(it, change), new()) : _watches.ResolveState(key)
         );
 }

@@ -66,7 +66,7 @@ public sealed class RandomSidecarTests
             ];
             var proxy = new ProxyResources(new ProxyRegistration(Choose<NodeService>(Registration, random)));
 
-            var (first, second) = (new GivenNodes(entries).StateOf(proxy), new GivenNodes(entries).StateOf(proxy));
+            var (first, second) = (new GivenNodes(entries).ResolveState(proxy), new GivenNodes(entries).ResolveState(proxy));
 
             Assert.True(
                 first.Value is not null || first.Notes.Count > 0,

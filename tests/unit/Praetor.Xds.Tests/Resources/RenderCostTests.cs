@@ -44,7 +44,7 @@ public sealed class RenderCostTests
     {
         Render($"{Upstreams},'AccessLogs':{{'TextFormat':'{new string('x', 400_000)}'}}");
 
-        Assert.InRange(CountOf<ChainQuery>(), 2, 200);
+        Assert.InRange(CountNodes<ChainQuery>(), 2, 200);
     }
 
     [Fact]
@@ -89,7 +89,7 @@ public sealed class RenderCostTests
         _watches = new([ConfigEntry.Create(ConfigEntryKinds.ServiceResolver, resolver)]);
 
         AssertTooLarge(Render("'Upstreams':[{'DestinationName':'evil','LocalBindPort':1}]"));
-        Assert.Equal(0, CountOf<InstancesQuery>());
+        Assert.Equal(0, CountNodes<InstancesQuery>());
     }
 
     [Fact]
@@ -139,22 +139,22 @@ public sealed class RenderCostTests
     private static void AssertTooLarge(NodeState state) =>
         Assert.Contains(state.Notes, it => it.Contains("larger than", StringComparison.Ordinal));
 
-    private int CountOf<T>() => _states.Keys.OfType<T>().Count();
+    private int CountNodes<T>() => _states.Keys.OfType<T>().Count();
 
     private NodeState Render(string fields)
     {
         var service = Json<NodeService>(
             $$"""{'Kind':'connect-proxy','ID':'p','Port':1,'Proxy':{'DestinationServiceName':'web','LocalServicePort':80,{{fields}} } }"""
         );
-        return StateOf(new ProxyResources(new ProxyRegistration(service)));
+        return ResolveState(new ProxyResources(new ProxyRegistration(service)));
     }
 
-    private NodeState StateOf(NodeKey key) =>
+    private NodeState ResolveState(NodeKey key) =>
         _states.GetValueOrDefault(key)
         ?? (
             _states[key] =
                 key is IDerived
-                    ? RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), StateOf, new())
-                    : _change(key, _watches.StateOf(key))
+                    ? RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), ResolveState, new())
+                    : _change(key, _watches.ResolveState(key))
         );
 }

@@ -35,7 +35,7 @@ public sealed class UnwrittenRulesTests
         foreach (var proxy in entries.Select(it => new RenderedSidecar(RenderedSidecar.Http, AllHttp, it)))
         {
             Assert.Equal(isSent, proxy.Resources[ResourceType.Route].ContainsKey("a"));
-            Assert.NotEmpty(proxy.ListenerOf("b:").FilterChains);
+            Assert.NotEmpty(proxy.ParseListener("b:").FilterChains);
         }
     }
 
@@ -45,7 +45,7 @@ public sealed class UnwrittenRulesTests
     [InlineData(0, 100, 100ul)]
     [InlineData(8, 0, 8ul)]
     public void Minimum_ring_size_is_never_zero_or_above_the_maximum(int min, int max, ulong? sent) =>
-        Assert.Equal(sent, WithRing(min, max).ClusterOf("a.").RingHashLbConfig.MinimumRingSize);
+        Assert.Equal(sent, WithRing(min, max).ParseCluster("a.").RingHashLbConfig.MinimumRingSize);
 
     [Fact]
     public void Ring_whose_minimum_is_above_its_maximum_is_not_sent()

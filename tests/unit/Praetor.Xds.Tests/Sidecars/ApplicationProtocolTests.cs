@@ -16,7 +16,7 @@ public sealed class ApplicationProtocolTests
         var proxy = new RenderedSidecar($"'Config':{{'protocol':'http2','local_use_downstream_protocol':{setting}}}");
 
         var options = Assert
-            .Single(proxy.ClusterOf("local_app").TypedExtensionProtocolOptions)
+            .Single(proxy.ParseCluster("local_app").TypedExtensionProtocolOptions)
             .Value.Unpack<HttpProtocolOptions>();
 
         Assert.Equal(expected, options.UpstreamProtocolOptionsCase);

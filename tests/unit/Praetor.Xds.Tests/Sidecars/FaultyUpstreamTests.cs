@@ -126,6 +126,6 @@ public sealed class FaultyUpstreamTests
                     RenderNode,
                     _states.GetValueOrDefault(key, new())
                 )
-                : nodes.StateOf(key);
+                : nodes.ResolveState(key);
     }
 }

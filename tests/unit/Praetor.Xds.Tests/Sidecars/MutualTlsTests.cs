@@ -24,14 +24,14 @@ public sealed class MutualTlsTests
             Peers = key => key is CallerBundlesQuery ? bundles : null,
         };
 
-        var chain = Assert.Single(sidecar.ListenerOf("public_listener").FilterChains);
+        var chain = Assert.Single(sidecar.ParseListener("public_listener").FilterChains);
         var tls = chain.TransportSocket.TypedConfig.Unpack<DownstreamTlsContext>();
 
         Assert.True(tls.RequireClientCertificate);
-        Assert.Equal(hasPeer ? ["east root", "roots"] : ["roots"], RootsOf(tls.CommonTlsContext.ValidationContext));
+        Assert.Equal(hasPeer ? ["east root", "roots"] : ["roots"], ListRoots(tls.CommonTlsContext.ValidationContext));
 
         // The last filter forwards the traffic to the application.
-        Assert.Contains("rbac", sidecar.FiltersOf("public_listener").Split(' ')[..^1]);
+        Assert.Contains("rbac", sidecar.FormatFilters("public_listener").Split(' ')[..^1]);
     }
 
     [Theory]
@@ -45,17 +45,17 @@ public sealed class MutualTlsTests
             .Values.Single(it => it.Name.Contains($"{service}.default.dc1.", StringComparison.Ordinal))
             .Name;
 
-        var tls = sidecar.ClusterOf(name).TransportSocket.TypedConfig.Unpack<UpstreamTlsContext>();
+        var tls = sidecar.ParseCluster(name).TransportSocket.TypedConfig.Unpack<UpstreamTlsContext>();
 
         var validation = tls.CommonTlsContext.ValidationContext;
-        Assert.Equal(["roots"], RootsOf(validation));
+        Assert.Equal(["roots"], ListRoots(validation));
         Assert.Equal(
             $"spiffe://td.consul/ns/default/dc/dc1/svc/{service}",
             Assert.Single(validation.MatchSubjectAltNames).Exact
         );
     }
 
-    private static IEnumerable<string> RootsOf(CertificateValidationContext validation)
+    private static IEnumerable<string> ListRoots(CertificateValidationContext validation)
     {
         var sources = validation.CustomValidatorConfig is { } custom
             ? custom.TypedConfig.Unpack<SPIFFECertValidatorConfig>().TrustDomains.Select(static it => it.TrustBundle)

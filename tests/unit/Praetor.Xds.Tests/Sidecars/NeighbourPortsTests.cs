@@ -80,7 +80,7 @@ public sealed class NeighbourPortsTests
         bool isCalled
     )
     {
-        var state = StateOf(WithExtension(uri, name, field));
+        var state = ResolveState(WithExtension(uri, name, field));
 
         Assert.Equal(isCalled, CallsTarget(state));
         Assert.Equal(
@@ -91,24 +91,24 @@ public sealed class NeighbourPortsTests
 
     [Fact]
     public void Extension_cannot_call_the_application_port_on_localhost_if_the_application_runs_elsewhere() =>
-        Assert.False(CallsTarget(StateOf(WithExtension("127.0.0.1:80", fields: "'LocalServiceAddress':'10.0.0.5'"))));
+        Assert.False(CallsTarget(ResolveState(WithExtension("127.0.0.1:80", fields: "'LocalServiceAddress':'10.0.0.5'"))));
 
     [Fact]
     public void On_a_node_with_a_gateway_an_extension_cannot_call_an_unknown_port() =>
-        Assert.False(CallsTarget(StateOf(WithExtension("127.0.0.1:9191"), ServiceKinds.IngressGateway)));
+        Assert.False(CallsTarget(ResolveState(WithExtension("127.0.0.1:9191"), ServiceKinds.IngressGateway)));
 
     [Fact]
     public void Extension_of_a_registration_can_call_any_port() =>
-        Assert.True(CallsTarget(StateOf(WithExtension("127.0.0.1:5432") with { RegisteredProxy = null })));
+        Assert.True(CallsTarget(ResolveState(WithExtension("127.0.0.1:5432") with { RegisteredProxy = null })));
 
     [Fact]
     public void Proxy_with_extensions_counts_as_changed_when_another_proxy_registers_on_its_node()
     {
         var own = WithExtension("127.0.0.1:5432");
-        var alone = RegistrationOf(own, ServiceKinds.Typical);
+        var alone = BuildRegistration(own, ServiceKinds.Typical);
 
-        Assert.True(alone.IsSameAs(RegistrationOf(own, ServiceKinds.Typical)));
-        Assert.False(alone.IsSameAs(RegistrationOf(own, ServiceKinds.ConnectProxy)));
+        Assert.True(alone.IsSameAs(BuildRegistration(own, ServiceKinds.Typical)));
+        Assert.False(alone.IsSameAs(BuildRegistration(own, ServiceKinds.ConnectProxy)));
     }
 
     [Theory]
@@ -117,7 +117,7 @@ public sealed class NeighbourPortsTests
     [InlineData("HttpService", "127.0.0.1:9191", true)]
     public void Optional_authorizer_denies_requests_while_it_is_blocked(string field, string uri, bool failsOpen)
     {
-        var manager = InboundFiltersOf(WithExtension(uri, field: field))[^1]
+        var manager = ListInboundFilters(WithExtension(uri, field: field))[^1]
             .TypedConfig.Unpack<HttpConnectionManager>();
 
         Assert.Equal(failsOpen, manager.HttpFilters[^2].TypedConfig.Unpack<HttpExtAuthz>().FailureModeAllow);
@@ -126,7 +126,7 @@ public sealed class NeighbourPortsTests
     [Fact]
     public void Optional_authorizer_denies_connections_while_it_is_blocked()
     {
-        var filters = InboundFiltersOf(WithExtension("127.0.0.1:5432", fields: "'Config':{'protocol':'tcp'}"));
+        var filters = ListInboundFilters(WithExtension("127.0.0.1:5432", fields: "'Config':{'protocol':'tcp'}"));
 
         Assert.False(filters[^2].TypedConfig.Unpack<NetworkExtAuthz>().FailureModeAllow);
     }
@@ -155,9 +155,9 @@ public sealed class NeighbourPortsTests
         return Cluster.Parser.ParseFrom(target.Message.Resource.Value).LoadAssignment.Endpoints.Count > 0;
     }
 
-    private static List<Envoy.Config.Listener.V3.Filter> InboundFiltersOf(ServiceEntry own)
+    private static List<Envoy.Config.Listener.V3.Filter> ListInboundFilters(ServiceEntry own)
     {
-        var listener = Assert.Single(Assert.IsType<ResourceSet>(StateOf(own).Value)[ResourceType.Listener].Values);
+        var listener = Assert.Single(Assert.IsType<ResourceSet>(ResolveState(own).Value)[ResourceType.Listener].Values);
         return [.. Listener.Parser.ParseFrom(listener.Message.Resource.Value).FilterChains[0].Filters];
     }
 
@@ -179,15 +179,15 @@ public sealed class NeighbourPortsTests
             Service = service,
             RegisteredProxy = isFromEntry ? service.Proxy with { Expose = ExposeConfig.Empty } : service.Proxy,
         };
-        var state = StateOf(own, neighbourKind);
+        var state = ResolveState(own, neighbourKind);
         var listeners = Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener].Keys;
         return (string.Join(' ', listeners), string.Join(' ', state.Notes));
     }
 
-    private static NodeState StateOf(ServiceEntry own, string neighbourKind = ServiceKinds.ConnectProxy) =>
-        new GivenNodes([]).StateOf(new ProxyResources(RegistrationOf(own, neighbourKind)));
+    private static NodeState ResolveState(ServiceEntry own, string neighbourKind = ServiceKinds.ConnectProxy) =>
+        new GivenNodes([]).ResolveState(new ProxyResources(BuildRegistration(own, neighbourKind)));
 
-    private static ProxyRegistration RegistrationOf(ServiceEntry own, string neighbourKind)
+    private static ProxyRegistration BuildRegistration(ServiceEntry own, string neighbourKind)
     {
         var services = new LocalServices(
             LocalView
@@ -198,6 +198,6 @@ public sealed class NeighbourPortsTests
             PortsConfig.Default
         );
         var keys = new GivenNodes([]) { Peers = it => it is LocalServicesQuery ? services : null };
-        return Assert.IsType<ProxyRegistration>(keys.StateOf(new RegisteredProxy("p", "")).Value);
+        return Assert.IsType<ProxyRegistration>(keys.ResolveState(new RegisteredProxy("p", "")).Value);
     }
 }

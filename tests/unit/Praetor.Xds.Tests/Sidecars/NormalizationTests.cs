@@ -23,7 +23,7 @@ public sealed class NormalizationTests
     [InlineData(Users, "own")]
     public void Paths_are_normalized_without_any_entry(string fields, string statPrefix)
     {
-        var manager = new RenderedSidecar(fields).ManagerOf(Public);
+        var manager = new RenderedSidecar(fields).UnpackManager(Public);
 
         Assert.Equal((statPrefix, true, false), (manager.StatPrefix, manager.NormalizePath, manager.MergeSlashes));
     }
@@ -35,7 +35,7 @@ public sealed class NormalizationTests
     [InlineData(Users, "UNESCAPE_AND_FORWARD", PathWithEscapedSlashesAction.UnescapeAndForward)]
     public void Rules_for_slashes_reach_Envoy(string fields, string action, PathWithEscapedSlashesAction expected)
     {
-        var manager = With(fields, $"'MergeSlashes':true,'PathWithEscapedSlashesAction':'{action}'").ManagerOf(Public);
+        var manager = With(fields, $"'MergeSlashes':true,'PathWithEscapedSlashesAction':'{action}'").UnpackManager(Public);
 
         Assert.Equal(
             (true, true, expected),
@@ -48,14 +48,14 @@ public sealed class NormalizationTests
     [InlineData(Users, "DROP_HEADER", HeadersWithUnderscoresAction.DropHeader)]
     public void Rule_for_underscores_reaches_Envoy(string fields, string action, HeadersWithUnderscoresAction expected)
     {
-        var manager = With(fields, $"'HeadersWithUnderscoresAction':'{action}'").ManagerOf(Public);
+        var manager = With(fields, $"'HeadersWithUnderscoresAction':'{action}'").UnpackManager(Public);
 
         Assert.Equal(expected, manager.CommonHttpProtocolOptions.HeadersWithUnderscoresAction);
     }
 
     [Fact]
     public void Mesh_config_entry_can_disable_path_normalization() =>
-        Assert.NotEqual(true, With(Http, "'InsecureDisablePathNormalization':true").ManagerOf(Public).NormalizePath);
+        Assert.NotEqual(true, With(Http, "'InsecureDisablePathNormalization':true").UnpackManager(Public).NormalizePath);
 
     private static RenderedSidecar With(string fields, string rules) =>
         new(

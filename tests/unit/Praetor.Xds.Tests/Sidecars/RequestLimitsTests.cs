@@ -18,17 +18,17 @@ public sealed class RequestLimitsTests
             "'RequestsPerSecond':5,'Routes':[{'PathExact':'/a','RequestsPerSecond':1,'RequestsMaxBurst':3},{'PathRegex':'/b.*','RequestsPerSecond':2}]"
         );
 
-        var manager = proxy.ManagerOf(Public);
+        var manager = proxy.UnpackManager(Public);
         var routes = manager.RouteConfig.VirtualHosts[0].Routes;
-        Assert.Equal("rbac local_ratelimit header_to_metadata router", proxy.FiltersOf(Public));
-        Assert.Equal((5, 5), BucketOf(manager.HttpFilters[1].TypedConfig));
+        Assert.Equal("rbac local_ratelimit header_to_metadata router", proxy.FormatFilters(Public));
+        Assert.Equal((5, 5), UnpackBucket(manager.HttpFilters[1].TypedConfig));
         Assert.Equal(
             ("/a", "/b.*", "/"),
             (routes[0].Match.Path, routes[1].Match.SafeRegex.Regex, routes[2].Match.Prefix)
         );
-        Assert.Equal([(1, 3), (2, 2)], routes.SelectMany(it => it.TypedPerFilterConfig.Values).Select(BucketOf));
+        Assert.Equal([(1, 3), (2, 2)], routes.SelectMany(it => it.TypedPerFilterConfig.Values).Select(UnpackBucket));
         Assert.All(routes, it => Assert.Equal("local_app", it.Route_.Cluster));
-        Assert.Equal("router", proxy.FiltersOf("a:"));
+        Assert.Equal("router", proxy.FormatFilters("a:"));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class RequestLimitsTests
             "'Routes':[{'PathRegex':'(','RequestsPerSecond':1},{'PathPrefix':'/a','RequestsPerSecond':2}]"
         );
 
-        var manager = proxy.ManagerOf(Public);
+        var manager = proxy.UnpackManager(Public);
         Assert.Equal(["/a", "/"], manager.RouteConfig.VirtualHosts[0].Routes.Select(it => it.Match.Prefix));
         Assert.Null(manager.HttpFilters[1].TypedConfig.Unpack<LocalRateLimit>().TokenBucket);
         Assert.Contains("a route is left out", Assert.Single(proxy.State.Notes), StringComparison.Ordinal);
@@ -53,12 +53,12 @@ public sealed class RequestLimitsTests
 
         Assert.Equal(
             (sent, sent),
-            (proxy.ManagerOf(Public).MaxRequestHeadersKb, proxy.ManagerOf("a:").MaxRequestHeadersKb)
+            (proxy.UnpackManager(Public).MaxRequestHeadersKb, proxy.UnpackManager("a:").MaxRequestHeadersKb)
         );
         Assert.Equal(sent is null, proxy.State.Notes.Count > 0);
     }
 
-    private static (int Rate, int Size) BucketOf(Any config)
+    private static (int Rate, int Size) UnpackBucket(Any config)
     {
         var limit = config.Unpack<LocalRateLimit>();
         Assert.Equal(

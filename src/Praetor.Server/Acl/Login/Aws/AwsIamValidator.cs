@@ -54,7 +54,7 @@ internal sealed class AwsIamValidator : IValidator
         CheckServerId(request);
         var caller = await _sts.ForwardAsync(request, "GetCallerIdentity", cancellationToken);
         var principal =
-            AwsPrincipal.Of(caller.Text("Arn"))
+            AwsPrincipal.Parse(caller.Text("Arn"))
             ?? throw new AuthMethodException("the caller is neither an IAM role nor an IAM user");
         // For a role, the name of the session follows the colon.
         var id = caller.Text("UserId").Split(':')[0];

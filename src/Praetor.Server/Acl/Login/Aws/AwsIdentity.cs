@@ -12,7 +12,7 @@ internal sealed record AwsIdentity : LoginIdentity<AwsIdentity>, IFilterRecord<A
             TextField("entity_id", static it => it.Id),
             TextField("account_id", static it => it.Account),
             TextField("entity_path", static it => it.Path ?? ""),
-            MapField("entity_tags", FilterTypes.MapOf(FilterTypes.Text, missing: ""), static it => it.NamedTags)
+            MapField("entity_tags", FilterTypes.CreateMap(FilterTypes.Text, missing: ""), static it => it.NamedTags)
         );
 
     public string Name { get; init; } = "";

@@ -51,7 +51,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
         CheckAction(request, action);
         var call = new WebCall(endpoint)
         {
-            Headers = [("Host", HostOf(request)), .. HeadersOf(request)],
+            Headers = [("Host", ReadHost(request)), .. SelectHeaders(request)],
             Body = request.Body,
         };
         var response = await SendAsync(call, cancellationToken);
@@ -65,7 +65,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
             };
         }
 
-        return document?.ResultOf(action) ?? throw new AuthMethodException($"body of {action} is invalid");
+        return document?.FindResult(action) ?? throw new AuthMethodException($"body of {action} is invalid");
     }
 
     private static void CheckAction(SignedRequest request, string action)
@@ -88,7 +88,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
     /// Returns the host that the client has signed. If the endpoint is private or a proxy, the client may also sign the
     /// public host name of the AWS service.
     /// </summary>
-    private string HostOf(SignedRequest request)
+    private string ReadHost(SignedRequest request)
     {
         var url = ProviderClient.ParseUrl(request.Url, "the URL of the signed request");
         AuthMethodException.ThrowIf(url.Query.Length > 0, "the URL of the signed request must have no query");
@@ -110,7 +110,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
     // The label must look like a region, because sts.s3-us-west-2.amazonaws.com is the name of a bucket.
     private static bool IsRegion(string label) => label is [>= 'a' and <= 'z', >= 'a' and <= 'z', '-', ..];
 
-    private IEnumerable<(string Name, string Value)> HeadersOf(SignedRequest request)
+    private IEnumerable<(string Name, string Value)> SelectHeaders(SignedRequest request)
     {
         var comparer = StringComparer.OrdinalIgnoreCase;
         var allowed = ForwardedHeaders

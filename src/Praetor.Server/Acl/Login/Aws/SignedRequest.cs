@@ -33,7 +33,7 @@ internal sealed class SignedRequest
             {
                 Method = token[AwsLoginFormat.Method].Text,
                 Url = Decoded(AwsLoginFormat.Url),
-                Headers = HeadersOf(Decoded(AwsLoginFormat.Headers)),
+                Headers = ParseHeaders(Decoded(AwsLoginFormat.Headers)),
                 Body = Decoded(AwsLoginFormat.Body),
             };
         }
@@ -50,7 +50,7 @@ internal sealed class SignedRequest
         {
             Method = Header(AwsLoginFormat.EntityMethodHeader),
             Url = Header(AwsLoginFormat.EntityUrlHeader),
-            Headers = HeadersOf(Header(AwsLoginFormat.EntityHeadersHeader)),
+            Headers = ParseHeaders(Header(AwsLoginFormat.EntityHeadersHeader)),
             Body = Header(AwsLoginFormat.EntityBodyHeader),
         };
 
@@ -69,7 +69,7 @@ internal sealed class SignedRequest
         && list.Split('=') is ["SignedHeaders", var names]
         && names.Split(';').Contains(name.ToLowerInvariant(), StringComparer.Ordinal);
 
-    private static SortedList<string, string> HeadersOf(string json)
+    private static SortedList<string, string> ParseHeaders(string json)
     {
         var members = ForeignJson.Read(Encoding.UTF8.GetBytes(json)).Members;
         AuthMethodException.ThrowIf(members.Count > HeadersMax, "too many headers");

@@ -58,7 +58,7 @@ internal static class ClaimRules
     /// </summary>
     public static void CheckTimes(ForeignJson claims, Leeways leeways, DateTimeOffset time)
     {
-        var (issued, start, end) = (SecondsOf(claims["iat"]), SecondsOf(claims["nbf"]), SecondsOf(claims["exp"]));
+        var (issued, start, end) = (ReadSeconds(claims["iat"]), ReadSeconds(claims["nbf"]), ReadSeconds(claims["exp"]));
         AuthMethodException.ThrowIf(
             (issued ?? start ?? end) is null,
             "no issue time, notbefore, or expiration time encoded in token"
@@ -81,7 +81,7 @@ internal static class ClaimRules
         }
     }
 
-    private static double? SecondsOf(ForeignJson claim) =>
+    private static double? ReadSeconds(ForeignJson claim) =>
         claim.Value switch
         {
             null or 0d => null,

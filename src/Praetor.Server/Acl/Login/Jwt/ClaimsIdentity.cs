@@ -23,10 +23,10 @@ internal sealed record ClaimsIdentity(
 
     public static FilterType<ClaimsIdentity> FilterType { get; } =
         FilterTypes.Record(
-            MapField("value", FilterTypes.MapOf(FilterTypes.Text, missing: ""), static it => it.Values),
+            MapField("value", FilterTypes.CreateMap(FilterTypes.Text, missing: ""), static it => it.Values),
             MapField(
                 "list",
-                FilterTypes.MapOf(FilterTypes.ListOf(FilterTypes.Text), missing: []),
+                FilterTypes.CreateMap(FilterTypes.CreateList(FilterTypes.Text), missing: []),
                 static it => it.Lists
             )
         );
@@ -39,8 +39,8 @@ internal sealed record ClaimsIdentity(
     /// <exception cref="AuthMethodException">A mapped claim cannot be converted to a string.</exception>
     public static ClaimsIdentity Create(ForeignJson claims, ClaimsConfig config) =>
         new(
-            Map(claims, config.ClaimMappings, TextOf),
-            Map<IReadOnlyList<string>?>(claims, config.ListClaimMappings, TextsOf),
+            Map(claims, config.ClaimMappings, ToText),
+            Map<IReadOnlyList<string>?>(claims, config.ListClaimMappings, ToTexts),
             config
         );
 
@@ -58,10 +58,10 @@ internal sealed record ClaimsIdentity(
     private static ForeignJson Find(ForeignJson claims, string name) =>
         name.StartsWith('/') ? claims.At(name) : claims[name];
 
-    private static List<string> TextsOf(ForeignJson claim, string name) =>
-        [.. claim.Items.Select(item => TextOf(item, name)).Where(static text => text.Length > 0)];
+    private static List<string> ToTexts(ForeignJson claim, string name) =>
+        [.. claim.Items.Select(item => ToText(item, name)).Where(static text => text.Length > 0)];
 
-    private static string TextOf(ForeignJson claim, string name) =>
+    private static string ToText(ForeignJson claim, string name) =>
         claim.Value switch
         {
             null or string => claim.Text,

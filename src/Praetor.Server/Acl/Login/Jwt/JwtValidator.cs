@@ -21,7 +21,7 @@ internal sealed class JwtValidator : IValidator
     {
         (_config, _time) = (config, seams.Time);
         CheckKeySource(config);
-        _configured = [.. (config.JwtValidationPubKeys ?? []).Select(KeyOf)];
+        _configured = [.. (config.JwtValidationPubKeys ?? []).Select(ParseKey)];
         if (UsesDiscovery)
         {
             _published = new OpenIdProvider(config, seams).Keys;
@@ -95,13 +95,13 @@ internal sealed class JwtValidator : IValidator
         );
     }
 
-    private static VerificationKey KeyOf(string pem, int index)
+    private static VerificationKey ParseKey(string pem, int index)
     {
         // The base64 of the header that each Ed25519 public key begins with (RFC 8410, section 10.1).
         var reason = pem.Contains("MCowBQYDK2VwAyEA", StringComparison.Ordinal)
             ? "Ed25519 keys are not supported"
             : "data does not contain any valid RSA, ECDSA, or ED25519 public keys";
-        return VerificationKey.OfPem(pem)
+        return VerificationKey.FromPem(pem)
             ?? throw new AuthMethodException($"error parsing public key JWTValidationPubKeys[{index}]: {reason}");
     }
 }

@@ -7,12 +7,12 @@ internal sealed class Leeways(JwtConfig config)
 {
     public static Leeways Default { get; } = new(new JwtConfig());
 
-    public double Expiration { get; } = SecondsOf(config.ExpirationLeeway, 150);
+    public double Expiration { get; } = ToSeconds(config.ExpirationLeeway, 150);
 
-    public double NotBefore { get; } = SecondsOf(config.NotBeforeLeeway, 150);
+    public double NotBefore { get; } = ToSeconds(config.NotBeforeLeeway, 150);
 
-    public double ClockSkew { get; } = SecondsOf(config.ClockSkewLeeway, 60);
+    public double ClockSkew { get; } = ToSeconds(config.ClockSkewLeeway, 60);
 
-    private static double SecondsOf(long nanoseconds, double fallback) =>
+    private static double ToSeconds(long nanoseconds, double fallback) =>
         nanoseconds == 0 ? fallback : Math.Max(0, nanoseconds) / 1e9;
 }

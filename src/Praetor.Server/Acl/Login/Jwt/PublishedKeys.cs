@@ -12,7 +12,7 @@ internal sealed class PublishedKeys
     public PublishedKeys(ProviderClient provider, Func<Task<Uri>> findUrl, LoginSeams seams) =>
         _keys = new(
             async () =>
-                VerificationKey.SetOf(await provider.JsonAsync(new WebCall(await findUrl()), CancellationToken.None)),
+                VerificationKey.ParseKeySet(await provider.JsonAsync(new WebCall(await findUrl()), CancellationToken.None)),
             seams.Time,
             seams.Logger
         );

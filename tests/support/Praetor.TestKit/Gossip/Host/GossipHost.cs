@@ -66,7 +66,7 @@ internal sealed class GossipHost : IGossipOutside
     /// Of some of the members, the one that holds the fewest alive: itself, the others and the agent.
     /// </summary>
     public int FewestAlive =>
-        _network.Members.Take(10).Min(static member => member.Core.Members.CountOf(MemberStatus.Alive));
+        _network.Members.Take(10).Min(static member => member.Core.Members.CountByStatus(MemberStatus.Alive));
 
     /// <summary>Lives for a while, and reports now and then.</summary>
     public async Task RunAsync(TimeSpan time, TimeSpan every, Action<TimeSpan> report)
@@ -193,7 +193,7 @@ internal sealed class GossipHost : IGossipOutside
         }
 
         var first = _network.Members[0];
-        if (first.Core.Members.CountOf(MemberStatus.Alive) <= _network.Members.Count)
+        if (first.Core.Members.CountByStatus(MemberStatus.Alive) <= _network.Members.Count)
         {
             var agent = new GossipAddress(_agent.Address, (ushort)_agent.Port);
             first.Step(new SerfInput.Join(0, agent, IgnoresOldEvents: true));
