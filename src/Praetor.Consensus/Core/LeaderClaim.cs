@@ -18,10 +18,10 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
     /// 4.1). Such a leader is therefore rejected only while this server knows a leader from its configuration. If the
     /// known leader is gone, this server forgets it within two election timeouts, and then accepts the new one.
     /// </remarks>
-    /// <param name="group">The latest configuration of this server.</param>
+    /// <param name="raftPeers">The latest configuration of this server.</param>
     /// <param name="own">This server's term.</param>
     /// <param name="leader">The leader that this server knows, which may be itself.</param>
-    public string? Validate(ServerConfiguration group, Term own, ServerId? leader)
+    public string? Validate(ServerConfiguration raftPeers, Term own, ServerId? leader)
     {
         if (IsTooFarAhead(Term, own))
         {
@@ -30,7 +30,7 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
 
         // A leader that is not in the configuration yet may be known only by its address. Its next message may carry
         // its ID.
-        if (leader is not { } known || known == From || group.Find(known) is null)
+        if (leader is not { } known || known == From || raftPeers.Find(known) is null)
         {
             return null;
         }
@@ -40,7 +40,7 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
             return $"it claims to be the leader in term {Term}, but {known} is the leader in that term";
         }
 
-        if (group.Find(From) is null)
+        if (raftPeers.Find(From) is null)
         {
             return $"it claims to be the leader in term {Term} but is not in the Raft configuration, and this server follows the leader {known}";
         }

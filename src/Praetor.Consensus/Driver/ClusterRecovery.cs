@@ -17,7 +17,7 @@ internal static class ClusterRecovery
     public static async ValueTask RunAsync(
         RaftDisk disk,
         IStateMachine machine,
-        ServerConfiguration group,
+        ServerConfiguration raftPeers,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
@@ -31,7 +31,7 @@ internal static class ClusterRecovery
         }
 
         ApplyAll(disk, machine);
-        var mark = new SnapshotMark(tail.Last, tail.LastTerm, group, tail.Last);
+        var mark = new SnapshotMark(tail.Last, tail.LastTerm, raftPeers, tail.Last);
         using (var state = machine.Snapshot())
         using (var writer = disk.Snapshots.Create(mark, ChooseSnapshotTime(disk, now)))
         {

@@ -33,19 +33,19 @@ public sealed partial class RaftNode
         Message = "This server, {Id}, is not in the Raft configuration stored in {Directory}: {Servers}. "
             + "It will participate again after the leader adds it"
     )]
-    private static partial void LogNotInGroup(ILogger logger, ServerId id, string directory, string servers);
+    private static partial void LogNotARaftPeer(ILogger logger, ServerId id, string directory, string servers);
 
     [LoggerMessage(
         EventId = 2016,
         Level = LogLevel.Warning,
         Message = "found peers.json file, recovering Raft configuration: {Servers}"
     )]
-    private static partial void LogRecoveringGroup(ILogger logger, string servers);
+    private static partial void LogRecoveringCluster(ILogger logger, string servers);
 
     [LoggerMessage(
         EventId = 2017,
         Level = LogLevel.Information,
         Message = "deleted peers.json file after successful recovery"
     )]
-    private static partial void LogGroupRecovered(ILogger logger);
+    private static partial void LogClusterRecovered(ILogger logger);
 }

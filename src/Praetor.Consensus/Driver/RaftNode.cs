@@ -107,9 +107,9 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         cancellationToken.ThrowIfCancellationRequested();
         var logger = seams.Loggers.CreateLogger<RaftNode>();
         _disk = await OpenDiskAsync(logger);
-        if (PeersFile.Read(seams.Disk, options.DirectoryPath) is { } group)
+        if (PeersFile.Read(seams.Disk, options.DirectoryPath) is { } raftPeers)
         {
-            _disk = await RecoverClusterAsync(_disk, group, logger, cancellationToken);
+            _disk = await RecoverClusterAsync(_disk, raftPeers, logger, cancellationToken);
         }
 
         PeersFile.WriteInfo(seams.Disk, options.DirectoryPath);
@@ -218,9 +218,9 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Bootstraps a cluster. Each of its servers must be given the same configuration, with the servers in the same
     /// order. The request is rejected if this server has a log already.
     /// </summary>
-    public ValueTask<ClusterChangeStatus> BootstrapAsync(ServerConfiguration group, CancellationToken cancellationToken)
+    public ValueTask<ClusterChangeStatus> BootstrapAsync(ServerConfiguration raftPeers, CancellationToken cancellationToken)
     {
-        var request = new PendingBootstrap(group);
+        var request = new PendingBootstrap(raftPeers);
         return SubmitAsync(request, request.Completion, cancellationToken);
     }
 
@@ -314,22 +314,22 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Fails the start of a single server whose ID has changed, because it would wait for a leader forever. Any other
     /// server that is missing from its configuration only logs a warning, because the leader can add it again.
     /// </summary>
-    private void CheckOwnId(ILogger logger, ServerConfiguration group)
+    private void CheckOwnId(ILogger logger, ServerConfiguration raftPeers)
     {
-        if (group.Servers.Count == 0 || group.Find(options.LocalId) is not null)
+        if (raftPeers.Servers.Count == 0 || raftPeers.Find(options.LocalId) is not null)
         {
             return;
         }
 
         var directory = $"{seams.Disk.Description}/{options.DirectoryPath}";
-        RejectChangedId(group, options, directory);
-        var servers = string.Join(", ", group.Servers.Select(server => $"{server.Id} at {server.Address}"));
-        LogNotInGroup(logger, options.LocalId, directory, servers);
+        RejectChangedId(raftPeers, options, directory);
+        var servers = string.Join(", ", raftPeers.Servers.Select(server => $"{server.Id} at {server.Address}"));
+        LogNotARaftPeer(logger, options.LocalId, directory, servers);
     }
 
-    internal static void RejectChangedId(ServerConfiguration group, RaftOptions options, string directory)
+    internal static void RejectChangedId(ServerConfiguration raftPeers, RaftOptions options, string directory)
     {
-        if (group.Servers is [var only] && only.Id != options.LocalId && only.Address == options.LocalAddress)
+        if (raftPeers.Servers is [var only] && only.Id != options.LocalId && only.Address == options.LocalAddress)
         {
             throw new StorageException(
                 $"{directory} contains the data of server {only.Id} at {only.Address}, "
@@ -378,20 +378,20 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
 
     private async ValueTask<RaftDisk> RecoverClusterAsync(
         RaftDisk disk,
-        ServerConfiguration group,
+        ServerConfiguration raftPeers,
         ILogger logger,
         CancellationToken cancellationToken
     )
     {
-        LogRecoveringGroup(logger, string.Join(", ", group.Servers));
+        LogRecoveringCluster(logger, string.Join(", ", raftPeers.Servers));
         using (disk)
         {
             RestoreNewestSnapshot(disk);
-            await ClusterRecovery.RunAsync(disk, seams.Machine, group, seams.Time.GetUtcNow(), cancellationToken);
+            await ClusterRecovery.RunAsync(disk, seams.Machine, raftPeers, seams.Time.GetUtcNow(), cancellationToken);
         }
 
         PeersFile.Delete(seams.Disk, options.DirectoryPath);
-        LogGroupRecovered(logger);
+        LogClusterRecovered(logger);
         return await OpenDiskAsync(logger);
     }
 

@@ -15,7 +15,7 @@ internal sealed class RequestReceiver(
     RaftMetrics metrics
 ) : IRequestTarget
 {
-    public (ServerConfiguration Group, Term Term) Now => (view().Configuration, view().Term);
+    public (ServerConfiguration RaftPeers, Term Term) Now => (view().Configuration, view().Term);
 
     public ValueTask ReceiveAsync(RaftMessage request, CancellationToken cancellationToken) =>
         inbox.AddMessageAsync(new RaftInput.Received(request), cancellationToken);

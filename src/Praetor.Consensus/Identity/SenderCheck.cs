@@ -40,11 +40,11 @@ internal sealed partial class SenderCheck(
     public void ConfirmLeader(string? address) => _confirmedLeader = address;
 
     /// <summary>Whether every other peer has shown that it supports a Raft cluster ID and has none.</summary>
-    public bool AreAllWithoutId(ServerConfiguration group)
+    public bool AreAllWithoutId(ServerConfiguration raftPeers)
     {
         lock (_gate)
         {
-            return group.Servers.All(it => it.Id == options.LocalId || _withoutId.Contains(it.Id));
+            return raftPeers.Servers.All(it => it.Id == options.LocalId || _withoutId.Contains(it.Id));
         }
     }
 
@@ -84,9 +84,9 @@ internal sealed partial class SenderCheck(
 
     /// <summary>Checks that a reply counts for the server to which the request was sent.</summary>
     /// <exception cref="WrongServerException">The reply comes from another server or another cluster.</exception>
-    public void CheckReply(RpcHeader reply, ServerId expected, ServerConfiguration group)
+    public void CheckReply(RpcHeader reply, ServerId expected, ServerConfiguration raftPeers)
     {
-        if ((ValidateCluster(reply) ?? ValidateResponder(reply, expected, group)) is { } reason)
+        if ((ValidateCluster(reply) ?? ValidateResponder(reply, expected, raftPeers)) is { } reason)
         {
             throw new WrongServerException(reason);
         }
@@ -146,15 +146,15 @@ internal sealed partial class SenderCheck(
         || now.Leader?.Id == sender
         || (request.RaftClusterId.Length == 0 && now.Configuration.Find(sender) is not null);
 
-    private string? ValidateResponder(RpcHeader reply, ServerId expected, ServerConfiguration group)
+    private string? ValidateResponder(RpcHeader reply, ServerId expected, ServerConfiguration raftPeers)
     {
         if (reply.Id is not { Length: > 0 })
         {
-            return MayBeOldConsul(expected, group) ? null : "the server at that address sends no node ID";
+            return MayBeOldConsul(expected, raftPeers) ? null : "the server at that address sends no node ID";
         }
 
         var sender = new ServerId(TextPool.Get(reply.Id));
-        return sender == expected || IsReplacement(reply, sender, expected, group)
+        return sender == expected || IsReplacement(reply, sender, expected, raftPeers)
             ? null
             : $"the server at that address has the ID {sender}";
     }
@@ -164,20 +164,20 @@ internal sealed partial class SenderCheck(
     /// It must have checked the request, so that it brings no other log, and must understand every entry. It must also
     /// announce an address that only the expected server has, so that no process counts twice.
     /// </summary>
-    private bool IsReplacement(RpcHeader reply, ServerId sender, ServerId expected, ServerConfiguration group)
+    private bool IsReplacement(RpcHeader reply, ServerId sender, ServerId expected, ServerConfiguration raftPeers)
     {
         var address = TextPool.Get(reply.Address);
         return reply.ClusterVersion >= Math.Max(1, ClusterVersion)
-            && group.Find(sender) is null
-            && group.Servers.Where(it => it.Address == address).Select(static it => it.Id).SequenceEqual([expected]);
+            && raftPeers.Find(sender) is null
+            && raftPeers.Servers.Where(it => it.Address == address).Select(static it => it.Id).SequenceEqual([expected]);
     }
 
     /// <summary>
     /// Whether a peer may send no node ID. A cluster gets its ID only while it has no Consul server, so afterwards
     /// gossip must confirm that the peer runs Consul.
     /// </summary>
-    private bool MayBeOldConsul(ServerId peer, ServerConfiguration group) =>
-        gossip?.Find(peer, group.Find(peer)?.Address) is { } known ? !known.SupportsPreVote : identity.Id is null;
+    private bool MayBeOldConsul(ServerId peer, ServerConfiguration raftPeers) =>
+        gossip?.Find(peer, raftPeers.Find(peer)?.Address) is { } known ? !known.SupportsPreVote : identity.Id is null;
 
     [LoggerMessage(
         EventId = 2034,

@@ -57,18 +57,18 @@ internal sealed record DataLoss(string What, CutTail? Cut)
     }
 
     /// <summary>Whether the operator may accept the loss, because no other server can have the data.</summary>
-    /// <param name="group">The newest known configuration. Empty means unknown, so other servers may exist.</param>
-    public static bool IsAcceptable(ServerConfiguration group) => group.Servers.Count == 1;
+    /// <param name="raftPeers">The newest known configuration. Empty means unknown, so other servers may exist.</param>
+    public static bool IsAcceptable(ServerConfiguration raftPeers) => raftPeers.Servers.Count == 1;
 
     /// <summary>Builds the startup error, with instructions for recovery.</summary>
-    public StorageException ToException(IDisk disk, string directory, ServerConfiguration group)
+    public StorageException ToException(IDisk disk, string directory, ServerConfiguration raftPeers)
     {
         var path = $"{disk.Description}/{directory}";
         var others =
-            group.Servers.Count == 0
+            raftPeers.Servers.Count == 0
                 ? "This server no longer knows whether the cluster has other servers. If there are other servers"
-                : $"The cluster has {group.Servers.Count} servers, and the others may still have this data";
-        var advice = IsAcceptable(group)
+                : $"The cluster has {raftPeers.Servers.Count} servers, and the others may still have this data";
+        var advice = IsAcceptable(raftPeers)
             ? $"To start without the lost data, create the file {path}/{AcceptanceFile} and start again"
             // With its old ID the server would be a voter before it has the data, and could elect a leader that lacks
             // committed entries.

@@ -16,7 +16,7 @@ internal static class PeersFile
     private const int BytesMax = 1 << 20;
 
     private const string Info = """
-        How to recover a group of servers that has lost its majority for good
+        How to recover a raftPeers of servers that has lost its majority for good
 
         1. Stop all servers that are left.
         2. Write the file peers.json beside this one, the same on each of them. It lists the servers that are left:
@@ -63,9 +63,9 @@ internal static class PeersFile
             }
 
             var entries = json.RootElement.EnumerateArray();
-            var group = new ServerConfiguration([.. entries.Select((entry, at) => ReadServer(entry, at + 1))]);
-            Check(group);
-            return group;
+            var raftPeers = new ServerConfiguration([.. entries.Select((entry, at) => ReadServer(entry, at + 1))]);
+            Check(raftPeers);
+            return raftPeers;
         }
         catch (Exception malformed)
             // InvalidOperationException is thrown for an unpaired surrogate, such as "\ud800".
@@ -153,17 +153,17 @@ internal static class PeersFile
             .Select(static it => (JsonElement?)it.Value)
             .LastOrDefault();
 
-    private static void Check(ServerConfiguration group)
+    private static void Check(ServerConfiguration raftPeers)
     {
         if (
-            group.Servers.DistinctBy(server => server.Id).Count() < group.Servers.Count
-            || group.Servers.DistinctBy(server => server.Address).Count() < group.Servers.Count
+            raftPeers.Servers.DistinctBy(server => server.Id).Count() < raftPeers.Servers.Count
+            || raftPeers.Servers.DistinctBy(server => server.Address).Count() < raftPeers.Servers.Count
         )
         {
             throw new FormatException("two servers have the same id or address");
         }
 
-        if (group.VoterCount == 0)
+        if (raftPeers.VoterCount == 0)
         {
             throw new FormatException("there is no voter");
         }

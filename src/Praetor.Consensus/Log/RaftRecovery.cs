@@ -140,11 +140,11 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
                 : snapshot.Configuration
         );
 
-    private async ValueTask<RecoveredSegments> AcceptLossAsync(DataLoss loss, ServerConfiguration group)
+    private async ValueTask<RecoveredSegments> AcceptLossAsync(DataLoss loss, ServerConfiguration raftPeers)
     {
-        if (!DataLoss.IsAcceptable(group) || !disk.FileExists(_acceptance))
+        if (!DataLoss.IsAcceptable(raftPeers) || !disk.FileExists(_acceptance))
         {
-            throw loss.ToException(disk, _directory, group);
+            throw loss.ToException(disk, _directory, raftPeers);
         }
 
         // Reset the durable index before truncating. After a crash, the next start must find either the same loss or a

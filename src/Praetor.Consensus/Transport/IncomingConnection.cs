@@ -10,7 +10,7 @@ namespace Praetor.Consensus.Transport;
 internal interface IRequestTarget
 {
     /// <summary>The current configuration and term, for requests that omit their sender or term.</summary>
-    (ServerConfiguration Group, Term Term) Now { get; }
+    (ServerConfiguration RaftPeers, Term Term) Now { get; }
 
     /// <summary>Passes a request to the core, and waits if the core's inbox is full.</summary>
     ValueTask ReceiveAsync(RaftMessage request, CancellationToken cancellationToken);
@@ -92,16 +92,16 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
             var frame = await reader.ReadFrameAsync(1, stopping);
             var reply = new PendingReply(rpc);
             await _pending.Writer.WriteAsync(reply, stopping);
-            var (group, term) = target.Now;
+            var (raftPeers, term) = target.Now;
             if (rpc == RaftRpc.InstallSnapshot)
             {
                 _leader = null; // A running leader closes this connection after the snapshot.
-                var head = codec.ReadSnapshotHead(frame.Span, group);
+                var head = codec.ReadSnapshotHead(frame.Span, raftPeers);
                 await target.ReceiveSnapshotAsync(head, reader, reply, stopping);
                 continue;
             }
 
-            var request = codec.ReadRequest(rpc, frame.Span, group, term) with { ReplyTo = reply };
+            var request = codec.ReadRequest(rpc, frame.Span, raftPeers, term) with { ReplyTo = reply };
             if (request is RaftMessage.AppendEntries or RaftMessage.Heartbeat)
             {
                 _leader = (request.From, request.Term);

@@ -82,19 +82,19 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
     /// </summary>
     /// <param name="rpc">The byte before the request.</param>
     /// <param name="frame">The request.</param>
-    /// <param name="group">Maps an address to an ID, for senders that send no ID.</param>
+    /// <param name="raftPeers">Maps an address to an ID, for senders that send no ID.</param>
     /// <param name="term">The current term, which is assumed for a request without one.</param>
     /// <exception cref="WireFormatException">The request is malformed, or its entries are not consecutive.</exception>
-    public RaftMessage ReadRequest(RaftRpc rpc, ReadOnlySpan<byte> frame, ServerConfiguration group, Term term)
+    public RaftMessage ReadRequest(RaftRpc rpc, ReadOnlySpan<byte> frame, ServerConfiguration raftPeers, Term term)
     {
         switch (rpc)
         {
             case RaftRpc.AppendEntries:
-                return FromWire(WireRecords.Decode<AppendEntriesRequest>(frame), group);
+                return FromWire(WireRecords.Decode<AppendEntriesRequest>(frame), raftPeers);
             case RaftRpc.RequestVote:
                 var vote = WireRecords.Decode<RequestVoteRequest>(frame);
                 return new RaftMessage.RequestVote(
-                    IdentifySender(vote, vote.Candidate, group),
+                    IdentifySender(vote, vote.Candidate, raftPeers),
                     self,
                     new Term(vote.Term)
                 )
@@ -107,7 +107,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
             case RaftRpc.RequestPreVote:
                 var voteRequest = WireRecords.Decode<RequestPreVoteRequest>(frame);
                 return new RaftMessage.RequestVote(
-                    IdentifySender(voteRequest, null, group),
+                    IdentifySender(voteRequest, null, raftPeers),
                     self,
                     new Term(voteRequest.Term)
                 )
@@ -119,7 +119,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                 };
             case RaftRpc.TimeoutNow:
                 return new RaftMessage.TimeoutNow(
-                    IdentifySender(WireRecords.Decode<TimeoutNowRequest>(frame), null, group),
+                    IdentifySender(WireRecords.Decode<TimeoutNowRequest>(frame), null, raftPeers),
                     self,
                     term
                 );
@@ -130,7 +130,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
 
     /// <summary>Reads the request that precedes a snapshot's bytes.</summary>
     /// <exception cref="WireFormatException">The bytes are not such a request.</exception>
-    public SnapshotHead ReadSnapshotHead(ReadOnlySpan<byte> frame, ServerConfiguration group)
+    public SnapshotHead ReadSnapshotHead(ReadOnlySpan<byte> frame, ServerConfiguration raftPeers)
     {
         var head = WireRecords.Decode<InstallSnapshotRequest>(frame);
         if (head.Size < 0 || head.Configuration is null)
@@ -153,7 +153,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
             ConfigurationCodec.Decode(head.Configuration),
             new LogIndex(head.ConfigurationIndex)
         );
-        return new SnapshotHead(IdentifySender(head, head.Leader, group), new Term(head.Term), mark, head.Size);
+        return new SnapshotHead(IdentifySender(head, head.Leader, raftPeers), new Term(head.Term), mark, head.Size);
     }
 
     /// <summary>Appends the reply to a request: an empty error, then the response.</summary>
@@ -225,7 +225,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
     /// <summary>Reads a reply: an error text, then the response.</summary>
     /// <param name="request">The corresponding request.</param>
     /// <param name="frame">The encoded error text and response.</param>
-    /// <param name="group">Used to validate the sender of the reply.</param>
+    /// <param name="raftPeers">Used to validate the sender of the reply.</param>
     /// <param name="error">The text; empty when the request was processed.</param>
     /// <returns>The reply for the core. Null after an error, and for a TimeoutNow request.</returns>
     /// <exception cref="WireFormatException">The bytes are not a valid reply to that request.</exception>
@@ -233,7 +233,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
     public RaftMessage? ReadReply(
         RaftMessage request,
         ReadOnlySpan<byte> frame,
-        ServerConfiguration group,
+        ServerConfiguration raftPeers,
         out string error
     )
     {
@@ -248,7 +248,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
         {
             case RaftMessage.AppendEntries append:
                 var appended = AppendEntriesResponse.ReadMsgPack(ref reader);
-                senders?.CheckReply(appended, request.To, group);
+                senders?.CheckReply(appended, request.To, raftPeers);
                 return new RaftMessage.AppendReply(request.To, request.From, new Term(appended.Term))
                 {
                     IsSuccess = appended.Success,
@@ -258,7 +258,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                 };
             case RaftMessage.Heartbeat heartbeat:
                 var beat = AppendEntriesResponse.ReadMsgPack(ref reader);
-                senders?.CheckReply(beat, request.To, group);
+                senders?.CheckReply(beat, request.To, raftPeers);
                 return new RaftMessage.HeartbeatReply(request.To, request.From, new Term(beat.Term))
                 {
                     IsSuccess = beat.Success,
@@ -267,7 +267,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                 };
             case RaftMessage.RequestVote { IsPreVote: true }:
                 var response = RequestPreVoteResponse.ReadMsgPack(ref reader);
-                senders?.CheckReply(response, request.To, group);
+                senders?.CheckReply(response, request.To, raftPeers);
                 return Vote(
                     request,
                     response.Granted ? request.Term : new Term(response.Term),
@@ -280,7 +280,7 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
                 };
             case RaftMessage.RequestVote:
                 var vote = RequestVoteResponse.ReadMsgPack(ref reader);
-                senders?.CheckReply(vote, request.To, group);
+                senders?.CheckReply(vote, request.To, raftPeers);
                 return Vote(request, new Term(vote.Term), vote.Granted, false) with { HasNoLog = vote.HasNoLog };
             default:
                 return null;
@@ -289,13 +289,13 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
 
     /// <summary>Reads the reply to a snapshot, and returns whether the server has installed the snapshot.</summary>
     /// <exception cref="IOException">The reply is an error, or comes from another server.</exception>
-    public bool ReadSnapshotReply(ReadOnlySpan<byte> frame, ServerId peer, ServerConfiguration group)
+    public bool ReadSnapshotReply(ReadOnlySpan<byte> frame, ServerId peer, ServerConfiguration raftPeers)
     {
         var reader = new MsgPackReader(frame);
         var response = reader.ReadString() is { Length: > 0 } error
             ? throw new IOException($"the server replied: {error}")
             : InstallSnapshotResponse.ReadMsgPack(ref reader);
-        senders?.CheckReply(response, peer, group);
+        senders?.CheckReply(response, peer, raftPeers);
         return response.Success;
     }
 
@@ -362,9 +362,9 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
             Receiver = senders is null ? "" : receiver?.Value ?? "",
         };
 
-    private RaftMessage FromWire(AppendEntriesRequest append, ServerConfiguration group)
+    private RaftMessage FromWire(AppendEntriesRequest append, ServerConfiguration raftPeers)
     {
-        var sender = IdentifySender(append, append.Leader, group);
+        var sender = IdentifySender(append, append.Leader, raftPeers);
         var commit = new LogIndex(Math.Max(append.LeaderCommitIndex, append.UncappedCommitIndex));
         if (append is { PrevLogEntry: 0, PrevLogTerm: 0, LeaderCommitIndex: 0, Entries: null or { Count: 0 } })
         {
@@ -402,17 +402,17 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
     /// Checks the sender, and returns its ID. Old versions send only an address, which is looked up in the
     /// configuration. An unknown address is itself used as the ID.
     /// </summary>
-    private ServerId IdentifySender(RpcHeader header, byte[]? leaderOrCandidate, ServerConfiguration group)
+    private ServerId IdentifySender(RpcHeader header, byte[]? leaderOrCandidate, ServerConfiguration raftPeers)
     {
         var address = TextPool.Get(header.Address is { Length: > 0 } own ? own : leaderOrCandidate);
-        var sender = header.Id is { Length: > 0 } id ? new ServerId(TextPool.Get(id)) : FindByAddress(address, group);
+        var sender = header.Id is { Length: > 0 } id ? new ServerId(TextPool.Get(id)) : FindByAddress(address, raftPeers);
         senders?.CheckRequest(header, sender, address);
         return sender;
     }
 
-    private static ServerId FindByAddress(string address, ServerConfiguration group)
+    private static ServerId FindByAddress(string address, ServerConfiguration raftPeers)
     {
-        foreach (var server in group.Servers)
+        foreach (var server in raftPeers.Servers)
         {
             if (server.Address == address)
             {

@@ -14,7 +14,7 @@ internal static class OpeningHeartbeat
         Stream stream,
         MessageCodec codec,
         (ServerId Follower, Term Term) to,
-        ServerConfiguration group,
+        ServerConfiguration raftPeers,
         CancellationToken cancellationToken
     )
     {
@@ -24,7 +24,7 @@ internal static class OpeningHeartbeat
         await stream.WriteAsync(output.WrittenMemory, cancellationToken);
         // The reader may be discarded with its buffer, because the follower sends nothing until the next request.
         var frame = await new RaftStreamReader(stream).ReadFrameAsync(2, cancellationToken);
-        if (codec.ReadReply(heartbeat, frame.Span, group, out var error) is null)
+        if (codec.ReadReply(heartbeat, frame.Span, raftPeers, out var error) is null)
         {
             throw new IOException($"the server replied: {error}");
         }

@@ -127,7 +127,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
                 stream,
                 options.Codec,
                 (first.To, first.Term),
-                options.Group(),
+                options.RaftPeers(),
                 timeout.Token
             );
         }
@@ -216,7 +216,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
             }
 
             watch.Progressed();
-            var reply = options.Codec.ReadReply(request, frame.Span, options.Group(), out var error);
+            var reply = options.Codec.ReadReply(request, frame.Span, options.RaftPeers(), out var error);
             (_failures, _hasWarned) = (0, false);
             if (reply is not null)
             {
@@ -261,7 +261,7 @@ internal sealed record OutgoingOptions
     public required string Address { get; init; }
 
     /// <summary>Gives the latest configuration; called for each reply.</summary>
-    public required Func<ServerConfiguration> Group { get; init; }
+    public required Func<ServerConfiguration> RaftPeers { get; init; }
 
     public required IRaftDialer Dialer { get; init; }
 

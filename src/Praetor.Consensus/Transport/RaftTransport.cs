@@ -23,44 +23,44 @@ internal sealed class RaftTransport(TransportOptions options)
     >(new BoundedChannelOptions(JobsMax) { SingleReader = true });
 
     // The configuration at the last request. The connections use it on other threads to validate replies.
-    private volatile ServerConfiguration _group = ServerConfiguration.Empty;
+    private volatile ServerConfiguration _raftPeers = ServerConfiguration.Empty;
 
     /// <summary>Sends a request; it is lost if the server cannot be reached.</summary>
     /// <param name="request">The request.</param>
-    /// <param name="group">Provides the receiver's address.</param>
-    public void Send(RaftMessage request, ServerConfiguration group)
+    /// <param name="raftPeers">Provides the receiver's address.</param>
+    public void Send(RaftMessage request, ServerConfiguration raftPeers)
     {
-        _group = group;
-        if (request is RaftMessage.RequestVote { IsPreVote: true } preVote && !CanRequestPreVote(preVote, group))
+        _raftPeers = raftPeers;
+        if (request is RaftMessage.RequestVote { IsPreVote: true } preVote && !CanRequestPreVote(preVote, raftPeers))
         {
             return;
         }
 
-        if (FindAddress(request.To, group) is { } address)
+        if (FindAddress(request.To, raftPeers) is { } address)
         {
             LinkTo(request.To, address).Send(request);
         }
     }
 
     /// <summary>Sends the newest snapshot in the background. The core receives the result as an input.</summary>
-    public void SendSnapshot(SnapshotSend send, ServerConfiguration group) =>
-        Start(stopping => options.Snapshots.SendAsync(send, FindAddress(send.Peer, group), group, stopping));
+    public void SendSnapshot(SnapshotSend send, ServerConfiguration raftPeers) =>
+        Start(stopping => options.Snapshots.SendAsync(send, FindAddress(send.Peer, raftPeers), raftPeers, stopping));
 
     /// <summary>A leader has closed a connection to this server. May be called from any thread.</summary>
-    public void LeaderDisconnected(ServerId leader, Term term, ServerConfiguration group)
+    public void LeaderDisconnected(ServerId leader, Term term, ServerConfiguration raftPeers)
     {
-        if (FindAddress(leader, group) is { } address)
+        if (FindAddress(leader, raftPeers) is { } address)
         {
             Start(stopping => options.LeaderProbe.RunAsync(leader, term, address, stopping));
         }
     }
 
     /// <summary>Closes the connections to servers that have left the configuration.</summary>
-    public void Follow(ServerConfiguration group)
+    public void Follow(ServerConfiguration raftPeers)
     {
         foreach (var (id, link) in _links.ToList())
         {
-            if (group.Find(id) is null)
+            if (raftPeers.Find(id) is null)
             {
                 link.Close();
                 _links.Remove(id);
@@ -118,9 +118,9 @@ internal sealed class RaftTransport(TransportOptions options)
     /// Prefers gossip's address for a live server, because gossip learns of a move first. For a failed server, gossip
     /// keeps an old address, and the configuration may have a newer one.
     /// </summary>
-    private string? FindAddress(ServerId server, ServerConfiguration group)
+    private string? FindAddress(ServerId server, ServerConfiguration raftPeers)
     {
-        var configured = group.Find(server)?.Address;
+        var configured = raftPeers.Find(server)?.Address;
         return options.Peers?.Find(server, configured) is { } peer && (peer.IsAlive || configured is null)
             ? peer.Address
             : configured;
@@ -130,9 +130,9 @@ internal sealed class RaftTransport(TransportOptions options)
     /// Whether a server supports pre-votes. A server that does not support them counts as granting the pre-vote while
     /// gossip reports it as alive. The real election then requests its vote.
     /// </summary>
-    private bool CanRequestPreVote(RaftMessage.RequestVote preVote, ServerConfiguration group)
+    private bool CanRequestPreVote(RaftMessage.RequestVote preVote, ServerConfiguration raftPeers)
     {
-        if (options.Peers?.Find(preVote.To, group.Find(preVote.To)?.Address) is not { SupportsPreVote: false } peer)
+        if (options.Peers?.Find(preVote.To, raftPeers.Find(preVote.To)?.Address) is not { SupportsPreVote: false } peer)
         {
             return true;
         }
@@ -159,7 +159,7 @@ internal sealed class RaftTransport(TransportOptions options)
         {
             Peer = server,
             Address = address,
-            Group = () => _group,
+            RaftPeers = () => _raftPeers,
             Dialer = options.Dialer,
             Codec = options.Codec,
             ReceiveAsync = options.ReceiveAsync,

@@ -28,12 +28,12 @@ internal sealed partial class SnapshotSender(
 
     /// <param name="send">The follower.</param>
     /// <param name="address">The follower's address, or null if it is unknown.</param>
-    /// <param name="group">Used to validate the sender of the reply.</param>
+    /// <param name="raftPeers">Used to validate the sender of the reply.</param>
     /// <param name="stopping">Ends the transfer.</param>
     public async Task SendAsync(
         SnapshotSend send,
         string? address,
-        ServerConfiguration group,
+        ServerConfiguration raftPeers,
         CancellationToken stopping
     )
     {
@@ -42,7 +42,7 @@ internal sealed partial class SnapshotSender(
         try
         {
             newest = snapshots.FindToSend();
-            isInstalled = address is not null && await ShipAsync(send, address, group, newest, stopping);
+            isInstalled = address is not null && await ShipAsync(send, address, raftPeers, newest, stopping);
         }
         catch (Exception broken)
             when (broken is IOException or WireFormatException or StorageException
@@ -60,7 +60,7 @@ internal sealed partial class SnapshotSender(
     private async Task<bool> ShipAsync(
         SnapshotSend send,
         string address,
-        ServerConfiguration group,
+        ServerConfiguration raftPeers,
         SnapshotMeta meta,
         CancellationToken stopping
     )
@@ -69,7 +69,7 @@ internal sealed partial class SnapshotSender(
         using var timeout = new ResettableTimeout(StallWatch.StallMax, time, stopping);
         using var state = snapshots.OpenVerified(meta);
         await using var stream = await dialer.DialAsync(address, timeout.Token);
-        await OpeningHeartbeat.ExchangeAsync(stream, codec, (send.Peer, send.Term), group, timeout.Token);
+        await OpeningHeartbeat.ExchangeAsync(stream, codec, (send.Peer, send.Term), raftPeers, timeout.Token);
         timeout.Restart(StallWatch.StallMax);
         LogSnapshotBegins(logger, meta.Id, meta.Size, send.Peer, address);
         var head = new ArrayBufferWriter<byte>();
@@ -84,7 +84,7 @@ internal sealed partial class SnapshotSender(
 
         timeout.Restart(ReplyMax);
         var frame = await new RaftStreamReader(stream).ReadFrameAsync(2, timeout.Token);
-        var isInstalled = codec.ReadSnapshotReply(frame.Span, send.Peer, group);
+        var isInstalled = codec.ReadSnapshotReply(frame.Span, send.Peer, raftPeers);
         LogSnapshotSent(logger, meta.Id, send.Peer, isInstalled, time.GetElapsedTime(began).TotalSeconds);
         return isInstalled;
     }

@@ -71,14 +71,14 @@ internal sealed partial class AutopilotDuty(
             await raft.ReadIndexAsync(cancellationToken);
         }
 
-        var group = raft.View.Configuration;
+        var raftPeers = raft.View.Configuration;
         var input = new AutopilotInput
         {
             Config = config,
-            Group = group,
+            RaftPeers = raftPeers,
             Leader = local,
             Members = members,
-            Progress = await progress.ReadAsync(group, cancellationToken),
+            Progress = await progress.ReadAsync(raftPeers, cancellationToken),
             ReplayFloor = store.View().ClusterVersion.LoweredAt,
             Led = now - began,
             Now = now,

@@ -12,7 +12,7 @@ internal sealed record AutopilotInput
     public required AutopilotConfig Config { get; init; }
 
     /// <summary>The current Raft configuration.</summary>
-    public required ServerConfiguration Group { get; init; }
+    public required ServerConfiguration RaftPeers { get; init; }
 
     /// <summary>This server, which is the leader.</summary>
     public required ServerId Leader { get; init; }
@@ -51,7 +51,7 @@ internal static class AutopilotRules
     /// The previous result, which says since when each server has been stable. Null in the first round.
     /// </param>
     public static ClusterHealth Health(AutopilotInput input, ClusterHealth? before) =>
-        new(input.Leader, [.. input.Group.Servers.Select(server => Health(input, server, before))]);
+        new(input.Leader, [.. input.RaftPeers.Servers.Select(server => Health(input, server, before))]);
 
     /// <summary>
     /// Returns the servers to promote or demote. A non-voter is promoted once it has been healthy for the stabilization
@@ -133,7 +133,7 @@ internal static class AutopilotRules
         var leader = input.Progress[input.Leader];
         // A single voter confirms a read by itself. The round has then sent no heartbeat, so the last contact may be a
         // full heartbeat interval old.
-        var pause = input.Group.VoterCount == 1 ? HeartbeatIntervalMax : TimeSpan.Zero;
+        var pause = input.RaftPeers.VoterCount == 1 ? HeartbeatIntervalMax : TimeSpan.Zero;
         return progress.LastContact is { } contact
             && contact.ToTimeSpan() - pause <= input.Config.LastContactThreshold.ToTimeSpan()
             && progress.LastTerm == leader.LastTerm

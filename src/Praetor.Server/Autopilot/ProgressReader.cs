@@ -26,7 +26,7 @@ internal sealed class ProgressReader(
 
     /// <summary>Returns the progress of this server and of the servers that responded in time.</summary>
     public async ValueTask<IReadOnlyDictionary<ServerId, RaftProgress>> ReadAsync(
-        ServerConfiguration group,
+        ServerConfiguration raftPeers,
         CancellationToken cancellationToken
     )
     {
@@ -36,7 +36,7 @@ internal sealed class ProgressReader(
         {
             [local] = new RaftProgress(contact, view.LastLogTerm.Value, view.LastLog.Value),
         };
-        var others = group.Servers.Where(it => it.Id != local).ToList();
+        var others = raftPeers.Servers.Where(it => it.Id != local).ToList();
         var responses = await Task.WhenAll(others.Select(it => RequestAsync(it, cancellationToken)));
         for (var i = 0; i < others.Count; i++)
         {

@@ -83,7 +83,7 @@ internal sealed partial class ClusterBootstrap(
         // The leader usually adds a server before that server has queried the Raft peers.
         var leader = raft.View.Leader?.Id;
         var members = GossipServer.From(lan.View.Members, settings.Datacenter);
-        LogAddedToGroup(logger, members.FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
+        LogAddedToCluster(logger, members.FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
     }
 
     /// <summary>
@@ -109,7 +109,7 @@ internal sealed partial class ClusterBootstrap(
         );
         if (Array.Find(responses, static it => it.HasCluster) is { Member: { } member })
         {
-            LogGroupExists(logger, member.Name);
+            LogClusterExists(logger, member.Name);
             return true;
         }
 
@@ -170,14 +170,14 @@ internal sealed partial class ClusterBootstrap(
         Level = LogLevel.Information,
         Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. Its leader will add this server"
     )]
-    private static partial void LogGroupExists(ILogger logger, string server);
+    private static partial void LogClusterExists(ILogger logger, string server);
 
     [LoggerMessage(
         EventId = 5408,
         Level = LogLevel.Information,
         Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. This server is already one of those peers"
     )]
-    private static partial void LogAddedToGroup(ILogger logger, string server);
+    private static partial void LogAddedToCluster(ILogger logger, string server);
 
     [LoggerMessage(
         EventId = 5404,

@@ -121,7 +121,7 @@ internal sealed partial class RaftPeersReconciler(
         {
             if (RaftClusterId.AreDifferent(server.RaftClusterId, raft.Identity.Id))
             {
-                LogOtherGroup(logger, server.Name, $"the ID {server.RaftClusterId}");
+                LogOtherRaftPeers(logger, server.Name, $"the ID {server.RaftClusterId}");
             }
         }
     }
@@ -187,7 +187,7 @@ internal sealed partial class RaftPeersReconciler(
         var admission = PeerAdmission.OtherCluster;
         if (others.Length > 0)
         {
-            LogOtherGroup(logger, newcomer.Name, $"the servers {string.Join(", ", others)}");
+            LogOtherRaftPeers(logger, newcomer.Name, $"the servers {string.Join(", ", others)}");
         }
         else
         {
@@ -228,7 +228,7 @@ internal sealed partial class RaftPeersReconciler(
             + "because its data would be lost. See \"Two clusters run in one datacenter\" "
             + "in docs/howto/recover-a-cluster.md"
     )]
-    private static partial void LogOtherGroup(ILogger logger, string name, string peers);
+    private static partial void LogOtherRaftPeers(ILogger logger, string name, string peers);
 
     [LoggerMessage(
         EventId = 5411,

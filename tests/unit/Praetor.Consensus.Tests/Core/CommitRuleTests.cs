@@ -28,7 +28,7 @@ public sealed class CommitRuleTests
     public void Majority_index_is_the_highest_that_a_majority_of_voters_has_reached(string reached, ulong expected)
     {
         var values = reached.Split(' ').Select(ulong.Parse).ToArray();
-        Assert.Equal(expected, CommitRule.ReachedByMajority(Group(values.Length, 0), id => values[Number(id)]));
+        Assert.Equal(expected, CommitRule.ReachedByMajority(RaftPeers(values.Length, 0), id => values[Number(id)]));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class CommitRuleTests
         Assert.Equal(
             0UL,
             CommitRule.ReachedByMajority(
-                Group(2, 3),
+                RaftPeers(2, 3),
                 id =>
                     Number(id) switch
                     {
@@ -48,7 +48,7 @@ public sealed class CommitRuleTests
                     }
             )
         );
-        Assert.Equal(0UL, CommitRule.ReachedByMajority(Group(0, 3), _ => 9));
+        Assert.Equal(0UL, CommitRule.ReachedByMajority(RaftPeers(0, 3), _ => 9));
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class CommitRuleTests
             .Array[1, 20]
             .Sample(values =>
             {
-                var reached = CommitRule.ReachedByMajority(Group(values.Length, 0), id => values[Number(id)]);
+                var reached = CommitRule.ReachedByMajority(RaftPeers(values.Length, 0), id => values[Number(id)]);
                 var majority = values.Length / 2 + 1;
                 return values.Count(value => value >= reached) >= majority
                     && values.Count(value => value > reached) < majority;
@@ -83,7 +83,7 @@ public sealed class CommitRuleTests
 
     private static int Number(ServerId id) => int.Parse(id.Value, System.Globalization.CultureInfo.InvariantCulture);
 
-    private static ServerConfiguration Group(int voters, int nonVoters) =>
+    private static ServerConfiguration RaftPeers(int voters, int nonVoters) =>
         new([
             .. Enumerable
                 .Range(0, voters + nonVoters)

@@ -254,14 +254,14 @@ public sealed class RaftNodeFaultTests
     {
         var world = new SimWorld(1);
         using var log = new LogRecorder();
-        var group = new ServerConfiguration([
+        var raftPeers = new ServerConfiguration([
             new RaftServer(new ServerId("two"), "b:8300", Suffrage.Voter),
             new RaftServer(new ServerId("three"), "c:8300", Suffrage.Voter),
         ]);
         world.Run(
             async () =>
             {
-                await using var node = NewNode(world, new MemoryDisk(), new ListMachine(), group, log);
+                await using var node = NewNode(world, new MemoryDisk(), new ListMachine(), raftPeers, log);
                 await node.StartAsync(CancellationToken.None);
             },
             TimeSpan.FromMinutes(1)
@@ -275,12 +275,12 @@ public sealed class RaftNodeFaultTests
     public void Server_with_the_wrong_ID_is_rejected_and_the_error_names_the_stored_ID()
     {
         var world = new SimWorld(1);
-        var group = new ServerConfiguration([new RaftServer(new ServerId("before"), "127.0.0.1:8300", Suffrage.Voter)]);
+        var raftPeers = new ServerConfiguration([new RaftServer(new ServerId("before"), "127.0.0.1:8300", Suffrage.Voter)]);
         var failure = Assert.Throws<StorageException>(() =>
             world.Run(
                 async () =>
                 {
-                    await using var node = NewNode(world, new MemoryDisk(), new ListMachine(), group);
+                    await using var node = NewNode(world, new MemoryDisk(), new ListMachine(), raftPeers);
                     await node.StartAsync(CancellationToken.None);
                 },
                 TimeSpan.FromMinutes(1)

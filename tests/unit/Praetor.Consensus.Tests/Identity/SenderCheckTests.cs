@@ -97,15 +97,15 @@ public sealed class SenderCheckTests
     public void ID_may_be_created_only_while_every_peer_supports_one_and_has_none()
     {
         var self = CreateSelf("");
-        var group = new ServerConfiguration([.. CheckedServer.RaftPeers.Servers.Take(2)]);
+        var raftPeers = new ServerConfiguration([.. CheckedServer.RaftPeers.Servers.Take(2)]);
         var remembering = new CheckedServer("b", "b:8300", "1");
 
         CountsReply(self, new CheckedServer("b", "b:8300").Codec);
-        Assert.True(self.Senders.AreAllWithoutId(group));
+        Assert.True(self.Senders.AreAllWithoutId(raftPeers));
         Assert.False(self.Senders.AreAllWithoutId(CheckedServer.RaftPeers));
 
         CountsReply(self, new MessageCodec(Peer, "b:8300"));
-        Assert.False(self.Senders.AreAllWithoutId(group));
+        Assert.False(self.Senders.AreAllWithoutId(raftPeers));
 
         CountsReply(self, remembering.Codec);
         Assert.Equal(remembering.Identity.Id, self.Identity.Id);

@@ -32,8 +32,8 @@ public sealed class LogRecoveryTests
             SnapshotsRetained = 2,
             Salt = 0x5a17,
         };
-        var group = new ServerConfiguration([new(new ServerId("a"), "a:8300", Suffrage.Voter)]);
-        var mark = new SnapshotMark(new LogIndex(252), new Term(3), group, new LogIndex(1));
+        var raftPeers = new ServerConfiguration([new(new ServerId("a"), "a:8300", Suffrage.Voter)]);
+        var mark = new SnapshotMark(new LogIndex(252), new Term(3), raftPeers, new LogIndex(1));
         using (var first = await RaftDisk.OpenAsync(disk, options))
         {
             using var writer = first.Snapshots.Create(mark, DateTimeOffset.UnixEpoch);

@@ -64,9 +64,9 @@ public sealed class ReplacedRestoreTests
 
     private static async Task StoreAsync(RaftDisk open, ulong index, ulong term)
     {
-        var group = new ServerConfiguration([new(new ServerId("a"), "a:8300", Suffrage.Voter)]);
+        var raftPeers = new ServerConfiguration([new(new ServerId("a"), "a:8300", Suffrage.Voter)]);
         using var writer = open.Snapshots.Create(
-            new SnapshotMark(new(index), new(term), group, new(1)),
+            new SnapshotMark(new(index), new(term), raftPeers, new(1)),
             DateTimeOffset.UnixEpoch
         );
         await writer.CompleteAsync();

@@ -133,9 +133,9 @@ public sealed class GoPartnerTests
         await using var leader = NewMember("one", "127.0.13.20:8300");
         await leader.StartAsync();
         var id = new ServerId(peer.State().GetProperty("id").GetString()!);
-        var group = new ServerConfiguration([leader.Server, new RaftServer(id, peer.Address, Suffrage.NonVoter)]);
+        var raftPeers = new ServerConfiguration([leader.Server, new RaftServer(id, peer.Address, Suffrage.NonVoter)]);
         var snapshot = new ArrayBufferWriter<byte>();
-        var mark = new SnapshotMark(new LogIndex(100), new Term(1), group, new LogIndex(1));
+        var mark = new SnapshotMark(new LogIndex(100), new Term(1), raftPeers, new LogIndex(1));
         OldLeader.WriteSnapshotHead(
             mark,
             new SnapshotSend(new ServerId("follower"), mark.Term),
@@ -152,7 +152,7 @@ public sealed class GoPartnerTests
             [.. Entries(101, 105, 1), .. Entries(106, 300, 2)]
         );
 
-        LogEntry[] log = [ConfigurationCodec.FirstEntry(group), .. Entries(2, 200, term: 1)];
+        LogEntry[] log = [ConfigurationCodec.FirstEntry(raftPeers), .. Entries(2, 200, term: 1)];
         await AppendAsync(leader.Server.Address, term: 2, previous: 0, commit: 100, log);
 
         await TcpClusterTests.UntilAsync(() => AppliedTerms(peer).Count == 100, () => $"{peer.State()}");

@@ -18,7 +18,7 @@ public sealed class IncomingConnectionTests : IRequestTarget
 
     private readonly List<(ServerId Leader, Term Term)> _disconnected = [];
 
-    (ServerConfiguration Group, Term Term) IRequestTarget.Now => (ServerConfiguration.Empty, Heartbeat.Term);
+    (ServerConfiguration RaftPeers, Term Term) IRequestTarget.Now => (ServerConfiguration.Empty, Heartbeat.Term);
 
     [Fact]
     public async Task Connection_that_the_leader_closes_starts_the_probe_for_an_early_election()

@@ -85,7 +85,7 @@ public sealed class OutgoingConnectionTests : IRaftDialer
             {
                 Peer = Heartbeat.To,
                 Address = "b:8300",
-                Group = static () => CheckedServer.RaftPeers,
+                RaftPeers = static () => CheckedServer.RaftPeers,
                 Dialer = this,
                 Codec = _codec,
                 ReceiveAsync = replies.WriteAsync,

@@ -26,16 +26,16 @@ public sealed class RaftTransportTests
     [Fact]
     public void Unexpected_exception_in_one_connection_stops_the_whole_transport()
     {
-        var group = new ServerConfiguration([Server("b"), Server("c")]);
+        var raftPeers = new ServerConfiguration([Server("b"), Server("c")]);
         var transport = NewTransport(new BrokenDialer(), new MemoryDisk());
         _world.Run(
             async () =>
             {
                 using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(1), _world);
                 var running = transport.RunAsync(stop.Token);
-                foreach (var server in group.Servers)
+                foreach (var server in raftPeers.Servers)
                 {
-                    transport.Send(new RaftMessage.Heartbeat(Me, server.Id, new Term(1)) { Round = 1 }, group);
+                    transport.Send(new RaftMessage.Heartbeat(Me, server.Id, new Term(1)) { Round = 1 }, raftPeers);
                 }
 
                 await Assert.ThrowsAsync<InvalidOperationException>(() => running);
@@ -57,7 +57,7 @@ public sealed class RaftTransportTests
         int dialled
     )
     {
-        var group = new ServerConfiguration([Server("b")]);
+        var raftPeers = new ServerConfiguration([Server("b")]);
         var dialer = new CountingDialer();
         var peers = new OnePeer(new RaftPeer("b:8300", isAlive, supportsPreVote));
         var transport = NewTransport(dialer, new MemoryDisk(), peers);
@@ -73,7 +73,7 @@ public sealed class RaftTransportTests
                     IsPreVote = true,
                     IsTransfer = false,
                 };
-                transport.Send(vote, group);
+                transport.Send(vote, raftPeers);
                 await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
             },
             TimeSpan.FromMinutes(1)
@@ -92,7 +92,7 @@ public sealed class RaftTransportTests
     [Fact]
     public void Leader_keeps_a_spare_connection_and_sends_one_heartbeat_per_term_on_it()
     {
-        var group = new ServerConfiguration([Server("b")]);
+        var raftPeers = new ServerConfiguration([Server("b")]);
         var follower = new AcknowledgingFollower();
         var transport = NewTransport(follower, new MemoryDisk());
         _world.Run(
@@ -104,7 +104,7 @@ public sealed class RaftTransportTests
                 {
                     transport.Send(
                         new RaftMessage.Heartbeat(Me, new ServerId("b"), new Term(term)) { Round = 1 },
-                        group
+                        raftPeers
                     );
                     await Task.Delay(TimeSpan.FromMilliseconds(500), _world);
                 }

@@ -35,14 +35,14 @@ public sealed class ReplySenderTests
 
     private static RaftMessage? ReplyFrom(string responder, string address, string kind)
     {
-        var group = new ServerConfiguration([
+        var raftPeers = new ServerConfiguration([
             new(Asked, "b:8300", Suffrage.Voter),
             new(new ServerId("c"), "c:8300", Suffrage.Voter),
         ]);
         var (rpc, request, reply) = BuildExchange(kind);
         var bytes = new ArrayBufferWriter<byte>();
         new CheckedServer(responder, address).Codec.WriteReply(rpc, reply, bytes);
-        return new CheckedServer("a", "a:8300").Codec.ReadReply(request, bytes.WrittenSpan, group, out _);
+        return new CheckedServer("a", "a:8300").Codec.ReadReply(request, bytes.WrittenSpan, raftPeers, out _);
     }
 
     private static (RaftRpc Rpc, RaftMessage Request, RaftMessage Reply) BuildExchange(string kind) =>

@@ -184,7 +184,7 @@ public sealed class AutopilotRulesTests
         return new AutopilotInput
         {
             Config = Config,
-            Group = new ServerConfiguration([
+            RaftPeers = new ServerConfiguration([
                 .. numbers.Select(number => new RaftServer(
                     Id(number),
                     $"10.0.0.{number}:8300",

@@ -10,7 +10,7 @@ namespace Praetor.Server.Tests.RaftPeers;
 /// <summary>Goal: the rules by which the Raft cluster follows gossip, one test a rule. "a" leads.</summary>
 public sealed class RaftPeersPlanTests
 {
-    private static readonly ServerConfiguration Group = new([Voter("a", 1), Voter("b", 2), Voter("c", 3)]);
+    private static readonly ServerConfiguration RaftPeers = new([Voter("a", 1), Voter("b", 2), Voter("c", 3)]);
 
     [Fact]
     public void Nothing_changes_while_gossip_members_and_Raft_peers_agree() =>
@@ -63,7 +63,7 @@ public sealed class RaftPeersPlanTests
     public void Two_servers_with_the_same_ID_change_nothing_and_both_are_named()
     {
         GossipServer[] members = [Member("a", 1), Member("x", 8, id: "new"), Member("y", 9, id: "new")];
-        var plan = RaftPeersPlan.Compute(Group, members, members, Id("a"));
+        var plan = RaftPeersPlan.Compute(RaftPeers, members, members, Id("a"));
 
         Assert.Empty(plan.Changes);
         Assert.Contains("Member 'x (new at 10.0.0.8:8300)' has conflicting node ID with member 'y", plan.Conflicts[0]);
@@ -73,7 +73,7 @@ public sealed class RaftPeersPlanTests
     public void Two_servers_with_bootstrap_are_not_joined()
     {
         GossipServer[] members = [Member("a", 1, bootstrap: true), Member("d", 4, bootstrap: true)];
-        var plan = RaftPeersPlan.Compute(Group, members, members, Id("a"));
+        var plan = RaftPeersPlan.Compute(RaftPeers, members, members, Id("a"));
 
         Assert.Empty(plan.Changes);
         Assert.StartsWith("Two nodes are in bootstrap mode.", Assert.Single(plan.Conflicts), StringComparison.Ordinal);
@@ -81,7 +81,7 @@ public sealed class RaftPeersPlanTests
 
     private static IEnumerable<(RaftServer, bool)> Plan(params IReadOnlyList<GossipServer> members)
     {
-        var plan = RaftPeersPlan.Compute(Group, members, members, Id("a"));
+        var plan = RaftPeersPlan.Compute(RaftPeers, members, members, Id("a"));
         Assert.Empty(plan.Conflicts);
         return plan.Changes.Select(static it => (it.Server, it.IsRemoval));
     }

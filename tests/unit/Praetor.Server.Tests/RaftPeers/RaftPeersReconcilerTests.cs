@@ -102,18 +102,18 @@ public sealed class RaftPeersReconcilerTests
     [Fact]
     public async Task Leader_stops_waiting_for_a_new_server_that_hangs()
     {
-        await using var group = new ServerCluster();
-        var first = await group.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
-        await group.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
+        await using var cluster = new ServerCluster();
+        var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
         var hung = new ClusterServerOptions("b", 8402);
-        group.HungAddress = hung.Address;
+        cluster.HungAddress = hung.Address;
 
-        group.AddSilent(hung);
+        cluster.AddSilent(hung);
 
-        await group.UntilAsync(
+        await cluster.UntilAsync(
             "the timeout is logged",
             () =>
-                group.Log.Lines.Any(static it =>
+                cluster.Log.Lines.Any(static it =>
                     it.Text.StartsWith("Server b at 127.0.0.1:8402 cannot be added", StringComparison.Ordinal)
                 )
         );
