@@ -5,7 +5,8 @@ namespace Praetor.Packages.Generator;
 /// <summary>A method of the client: an operation, with its line of methods.txt if it has one.</summary>
 internal sealed record Method(string Verb, string Path, JsonNode Operation, string Name, string[] Options)
 {
-    public Area Area => FindOption("area") is { } name ? Area.All.Single(it => it.Property == name) : Area.FindByPath(Path);
+    public Area Area =>
+        FindOption("area") is { } name ? Area.All.Single(it => it.Property == name) : Area.FindByPath(Path);
 
     public bool IsSkipped => Name is "-Async";
 

@@ -18,7 +18,10 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
         await using var away = new AgentProcess();
         await _keys.PutStringAsync("absent/", "");
         Assert.Contains("no keys under absent/", Failure(agent, it => it.AddPraetor("absent", LongTimeout)));
-        Assert.Contains("absent.json does not exist", Failure(agent, it => it.AddPraetorJson("absent.json", LongTimeout)));
+        Assert.Contains(
+            "absent.json does not exist",
+            Failure(agent, it => it.AddPraetorJson("absent.json", LongTimeout))
+        );
         Assert.Contains("cannot be reached", Failure(away, it => it.AddPraetor("absent", LongTimeout)));
         Load(agent, it => it.AddPraetor("absent", Optional).AddPraetorJson("absent.json", Optional)).Dispose();
         Load(away, it => it.AddPraetor("absent", Optional)).Dispose();

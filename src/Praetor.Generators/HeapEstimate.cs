@@ -15,7 +15,9 @@ internal static class HeapEstimate
         text.Open("public long HeapBytes()");
         text.Line("if (ReferenceEquals(this, Empty)) return 0;");
         text.Line($"var bytes = HeapSize.EstimateObject({record.Fields.Count()});");
-        foreach (var size in record.Fields.Select(it => EmitSize(it.Type, "this." + it.Property)).Where(it => it != "0"))
+        foreach (
+            var size in record.Fields.Select(it => EmitSize(it.Type, "this." + it.Property)).Where(it => it != "0")
+        )
         {
             text.Line($"bytes += {size};");
         }

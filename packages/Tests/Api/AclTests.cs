@@ -126,7 +126,10 @@ public sealed class AclTests(AgentProcess agent) : IClassFixture<AgentProcess>
         await _acl.UpdateBindingRuleAsync(rule.Id, rule);
         await _acl.UpdateAuthMethodAsync("ci", (await _acl.GetAuthMethodAsync("ci")).Value!);
 
-        var token = await _acl.LoginAsync(new() { AuthMethod = "ci", BearerToken = CreateJwt(key) }, new() { Token = "" });
+        var token = await _acl.LoginAsync(
+            new() { AuthMethod = "ci", BearerToken = CreateJwt(key) },
+            new() { Token = "" }
+        );
 
         Assert.Equal(TimeSpan.FromMinutes(90), Assert.Single((await _acl.ListAuthMethodsAsync()).Value).MaxTokenTtl);
         Assert.True(

@@ -52,7 +52,12 @@ public sealed partial class AuditWriter(
             var count = 0;
             for (; _lines.WrittenCount < BatchBytes && _queue.Reader.TryRead(out var next); count++)
             {
-                AuditJson.WriteEvent(_lines, next.At, next.Event, await ResolveCallerAsync(next.At, next.Event, stopping));
+                AuditJson.WriteEvent(
+                    _lines,
+                    next.At,
+                    next.Event,
+                    await ResolveCallerAsync(next.At, next.Event, stopping)
+                );
             }
 
             WriteBatch(count);

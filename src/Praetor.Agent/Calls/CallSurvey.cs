@@ -221,7 +221,11 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         var deciding = IntentionSet.Deciding(reply.Matches is [{ } all] ? all : [], source.ServiceName, target.Service);
-        return CallSteps.CheckIntention(deciding, target.Service, agent.Config.Acl.Settings.ProxiesAllowWithoutIntention);
+        return CallSteps.CheckIntention(
+            deciding,
+            target.Service,
+            agent.Config.Acl.Settings.ProxiesAllowWithoutIntention
+        );
     }
 
     private async ValueTask ExamineProxiesAsync()

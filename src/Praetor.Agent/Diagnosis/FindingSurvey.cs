@@ -64,7 +64,10 @@ public static class FindingSurvey
         )
             ? new FindingsReply
             {
-                Findings = [.. CatalogFindings.Examine(ReadableCatalog.FromNodeDumps(reply.Dump ?? []), static _ => false)],
+                Findings =
+                [
+                    .. CatalogFindings.Examine(ReadableCatalog.FromNodeDumps(reply.Dump ?? []), static _ => false),
+                ],
             }
             : error;
 }

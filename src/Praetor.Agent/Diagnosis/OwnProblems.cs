@@ -56,7 +56,9 @@ internal static class OwnProblems
         var checks =
             from entry in view.LiveChecks
             where entry.Rejection.Length > 0
-            let name = view.Service(entry.Check.ServiceID) is { } owner ? GetServiceName(owner) : entry.Check.ServiceName
+            let name = view.Service(entry.Check.ServiceID) is { } owner
+                ? GetServiceName(owner)
+                : entry.Check.ServiceName
             select Rejected(name, $"check {entry.Check.CheckID}: {entry.Rejection}");
         return services.Concat(checks).DistinctBy(static it => it.Service, StringComparer.Ordinal);
     }

@@ -82,7 +82,10 @@ public sealed partial class LeafCache
         }
 
         if (
-            (permissions.Require(ChooseResource(query.Kind), AclAccess.Write, query.Service) ?? Validate(query.Service)) is
+            (
+                permissions.Require(ChooseResource(query.Kind), AclAccess.Write, query.Service)
+                ?? Validate(query.Service)
+            ) is
             { } fault
         )
         {

@@ -40,7 +40,9 @@ public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateT
     public static ChainExpiry? Find(OwnCertificate? own, CertificateTrust? trust)
     {
         var caCertificates = trust?.CACertificates ?? [];
-        var first = own is null ? Latest(caCertificates) : BuildChain(own, caCertificates).MinBy(static it => it.NotAfter);
+        var first = own is null
+            ? Latest(caCertificates)
+            : BuildChain(own, caCertificates).MinBy(static it => it.NotAfter);
         return first is null ? null : new ChainExpiry(first.Subject.Name, first.NotBefore, first.NotAfter);
     }
 

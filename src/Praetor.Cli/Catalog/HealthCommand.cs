@@ -51,9 +51,7 @@ internal sealed class HealthCommand : ApiCommand
                     return ExitCodes.Success;
                 }
 
-                var ranked = checks
-                    .OrderByDescending(Rank)
-                    .ThenBy(static it => it.ServiceName, StringComparer.Ordinal);
+                var ranked = checks.OrderByDescending(Rank).ThenBy(static it => it.ServiceName, StringComparer.Ordinal);
                 _format.WriteUntrusted(
                     context.Output,
                     [

@@ -79,7 +79,8 @@ internal sealed record NewGateway : INewInstance
             [
                 .. Services.Prepend(Name).Select(static it => new AclServiceIdentity { ServiceName = it }),
             ],
-            Policies = Kind == ServiceKinds.MeshGateway ? [new() { Name = GatewayConfig.FormatPolicyName(Name) }] : null,
+            Policies =
+                Kind == ServiceKinds.MeshGateway ? [new() { Name = GatewayConfig.FormatPolicyName(Name) }] : null,
         };
     }
 

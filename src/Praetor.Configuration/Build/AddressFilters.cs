@@ -164,10 +164,14 @@ internal static class AddressFilters
             "host" => one.Address.ToString(),
             "mask_bits" => one.PrefixLength.ToString(CultureInfo.InvariantCulture),
             "network" => AddressMath.GetFirstAddress(one.Address, one.PrefixLength).ToString(),
-            "broadcast" when one.Address.IsIPv4() => AddressMath.GetLastAddress(one.Address, one.PrefixLength).ToString(),
+            "broadcast" when one.Address.IsIPv4() => AddressMath
+                .GetLastAddress(one.Address, one.PrefixLength)
+                .ToString(),
             "first_usable" => AddressMath.FindUsable(one).First.ToString(),
             "last_usable" => AddressMath.FindUsable(one).Last.ToString(),
-            "netmask" => AddressMath.GetFirstAddress(AddressMath.GetLastAddress(one.Address, 0), one.PrefixLength).ToString(),
+            "netmask" => AddressMath
+                .GetFirstAddress(AddressMath.GetLastAddress(one.Address, 0), one.PrefixLength)
+                .ToString(),
             "type" => one.Address.IsIPv4() ? "IPv4" : "IPv6",
             "string" => string.Create(CultureInfo.InvariantCulture, $"{one.Address}/{one.PrefixLength}"),
             _ => throw Unsupported("attribute", name),

@@ -60,7 +60,10 @@ internal static class ConfigBuild
         {
             Warnings =
             [
-                .. warnings.Union(IgnoredKeys.WarnAboutOtherRole(AgentKeys.Schema.Keys, config), StringComparer.Ordinal),
+                .. warnings.Union(
+                    IgnoredKeys.WarnAboutOtherRole(AgentKeys.Schema.Keys, config),
+                    StringComparer.Ordinal
+                ),
                 .. IgnoredKeys.WithoutAcl(config),
             ],
         };

@@ -218,7 +218,10 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Bootstraps a cluster. Each of its servers must be given the same configuration, with the servers in the same
     /// order. The request is rejected if this server has a log already.
     /// </summary>
-    public ValueTask<ClusterChangeStatus> BootstrapAsync(ServerConfiguration raftPeers, CancellationToken cancellationToken)
+    public ValueTask<ClusterChangeStatus> BootstrapAsync(
+        ServerConfiguration raftPeers,
+        CancellationToken cancellationToken
+    )
     {
         var request = new PendingBootstrap(raftPeers);
         return SubmitAsync(request, request.Completion, cancellationToken);

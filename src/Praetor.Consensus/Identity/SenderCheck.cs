@@ -169,7 +169,10 @@ internal sealed partial class SenderCheck(
         var address = TextPool.Get(reply.Address);
         return reply.ClusterVersion >= Math.Max(1, ClusterVersion)
             && raftPeers.Find(sender) is null
-            && raftPeers.Servers.Where(it => it.Address == address).Select(static it => it.Id).SequenceEqual([expected]);
+            && raftPeers
+                .Servers.Where(it => it.Address == address)
+                .Select(static it => it.Id)
+                .SequenceEqual([expected]);
     }
 
     /// <summary>

@@ -405,7 +405,9 @@ internal sealed class MessageCodec(ServerId self, string address, SenderCheck? s
     private ServerId IdentifySender(RpcHeader header, byte[]? leaderOrCandidate, ServerConfiguration raftPeers)
     {
         var address = TextPool.Get(header.Address is { Length: > 0 } own ? own : leaderOrCandidate);
-        var sender = header.Id is { Length: > 0 } id ? new ServerId(TextPool.Get(id)) : FindByAddress(address, raftPeers);
+        var sender = header.Id is { Length: > 0 } id
+            ? new ServerId(TextPool.Get(id))
+            : FindByAddress(address, raftPeers);
         senders?.CheckRequest(header, sender, address);
         return sender;
     }

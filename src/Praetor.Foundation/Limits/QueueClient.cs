@@ -122,7 +122,8 @@ public sealed class QueueClient
         GetSlots(kind).Release(occupied);
     }
 
-    private ExecutionSlots GetSlots(RequestKind kind) => kind.IsOrdinaryRead && !IsAnonymous ? _queue.ReadSlots : _slots;
+    private ExecutionSlots GetSlots(RequestKind kind) =>
+        kind.IsOrdinaryRead && !IsAnonymous ? _queue.ReadSlots : _slots;
 
     /// <returns>Whether the client is still active.</returns>
     internal bool Age()

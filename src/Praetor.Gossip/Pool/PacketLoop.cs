@@ -66,7 +66,11 @@ internal sealed partial class PacketLoop(
             var messages = codec.Open(packet);
             metrics.MessagesReceived(messages);
             trials.Observe(messages);
-            if (!inbox.TryAdd(new PoolInput.Swim(new SwimInput.PacketReceived(GossipAddress.FromEndPoint(from), messages))))
+            if (
+                !inbox.TryAdd(
+                    new PoolInput.Swim(new SwimInput.PacketReceived(GossipAddress.FromEndPoint(from), messages))
+                )
+            )
             {
                 Drop();
             }

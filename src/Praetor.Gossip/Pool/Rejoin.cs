@@ -34,7 +34,11 @@ internal sealed partial class Rejoin(
     private readonly GossipAddress? _ownBefore =
         remembered is not null && remembered.Members.TryGetValue(options.Member.Name, out var own) ? own.Plain() : null;
 
-    private readonly (string Name, string Address)[] _addresses = ChooseAddresses(remembered, options.Member, seams.Random);
+    private readonly (string Name, string Address)[] _addresses = ChooseAddresses(
+        remembered,
+        options.Member,
+        seams.Random
+    );
 
     private int _tried;
     private volatile bool _hasJoined;

@@ -59,7 +59,11 @@ internal static class SubscriptionMessages
                 static change =>
                     new()
                     {
-                        ConfigEntry = new() { Op = ToOp(change.IsGone), ConfigEntry = EntryMessage.GetBytes(change.Entry) },
+                        ConfigEntry = new()
+                        {
+                            Op = ToOp(change.IsGone),
+                            ConfigEntry = EntryMessage.GetBytes(change.Entry),
+                        },
                     }
             ),
             NamesChanged changed => OneOrBatch(

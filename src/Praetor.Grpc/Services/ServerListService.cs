@@ -23,7 +23,10 @@ internal sealed class ServerListService(IDataplaneCalls calls)
     ) =>
         responseStream.SendEachAsync(
             calls.WatchServersAsync(context.Token(), context.CancellationToken),
-            servers => new WatchServersResponse { Servers = { servers.Select(it => ToServerMessage(it, request.Wan)) } },
+            servers => new WatchServersResponse
+            {
+                Servers = { servers.Select(it => ToServerMessage(it, request.Wan)) },
+            },
             context.CancellationToken
         );
 

@@ -78,7 +78,9 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
         var view = agent.Agent.Local.View;
         AgentServiceHealth[] instances =
         [
-            .. view.LiveServices.Where(entry => entry.Service.Service == name).Select(entry => BuildHealth(view, entry)),
+            .. view
+                .LiveServices.Where(entry => entry.Service.Service == name)
+                .Select(entry => BuildHealth(view, entry)),
         ];
         var worst =
             instances.Length == 0 ? "" : instances.MaxBy(static it => Severity(it.AggregatedStatus))!.AggregatedStatus; // There is one.

@@ -48,7 +48,9 @@ internal sealed class AgentPermissions(ApiAgent agent)
             return false;
         }
 
-        if (authorizer.AllowsEverything || faultOf(CreateRegistrationPermissions(exchange, authorizer)) is not { } fault)
+        if (
+            authorizer.AllowsEverything || faultOf(CreateRegistrationPermissions(exchange, authorizer)) is not { } fault
+        )
         {
             return true;
         }

@@ -109,7 +109,11 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask HealthAsync(ApiExchange exchange)
     {
-        var result = await agent.Server.CallAsync(OperatorMethods.ServerHealth, BuildRequest(exchange), exchange.Aborted);
+        var result = await agent.Server.CallAsync(
+            OperatorMethods.ServerHealth,
+            BuildRequest(exchange),
+            exchange.Aborted
+        );
         await (
             result.TryGet(out var health, out var error)
                 ? RespondWithHealthAsync(exchange, health)

@@ -41,7 +41,8 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
             new TlsHandshakeCallbackOptions
             {
                 HandshakeTimeout = https.HandshakeTimeout,
-                OnConnection = client => ValueTask.FromResult(FromConnection(client.Connection).Begin(client.SslStream)),
+                OnConnection = client =>
+                    ValueTask.FromResult(FromConnection(client.Connection).Begin(client.SslStream)),
             }
         );
         listen.Use(serve =>

@@ -58,7 +58,9 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
         var path = Redaction.RedactPath(exchange, hasResponse: exchange.HasStarted);
         var query = string.Join(
             '&',
-            Redaction.RedactParameters(exchange).Select(static it => it.Value.Length > 0 ? $"{it.Key}={it.Value}" : it.Key)
+            Redaction
+                .RedactParameters(exchange)
+                .Select(static it => it.Value.Length > 0 ? $"{it.Key}={it.Value}" : it.Key)
         );
         return (
             AuditText.Bounded(exchange.Method),

@@ -60,7 +60,9 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
         var proxies = compilation.Entries.Proxies;
         return target with
         {
-            MeshGateway = ChooseGateway(service.MeshGateway.Mode.Length > 0 ? service.MeshGateway : proxies.MeshGateway),
+            MeshGateway = ChooseGateway(
+                service.MeshGateway.Mode.Length > 0 ? service.MeshGateway : proxies.MeshGateway
+            ),
             TransparentProxy = new()
             {
                 DialedDirectly = service.TransparentProxy.DialedDirectly || proxies.TransparentProxy.DialedDirectly,

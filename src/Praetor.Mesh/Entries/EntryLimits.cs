@@ -95,7 +95,12 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachC
             return null;
         }
 
-        if (Exceeds(static it => CountUpstreamBytes(it.As<ServiceDefaults>()), SizeLimits.ConfigEntries.PerUpstreamBytes))
+        if (
+            Exceeds(
+                static it => CountUpstreamBytes(it.As<ServiceDefaults>()),
+                SizeLimits.ConfigEntries.PerUpstreamBytes
+            )
+        )
         {
             return $"The entry would add more than {SizeLimits.ConfigEntries.PerUpstreamBytes} bytes to each upstream, which needs mesh:write";
         }

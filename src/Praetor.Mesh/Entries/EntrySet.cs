@@ -22,7 +22,9 @@ public sealed class EntrySet(
     /// The exports, in which each sameness group is replaced by its peers; an empty record if there is no such entry.
     /// </summary>
     public ExportedServices Exports =>
-        find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().WithGroupsExpanded(FindGroup)
+        find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)
+            ?.As<ExportedServices>()
+            .WithGroupsExpanded(FindGroup)
         ?? ExportedServices.Empty;
 
     /// <summary>The sameness group to which services without a resolver fail over; null if there is none.</summary>

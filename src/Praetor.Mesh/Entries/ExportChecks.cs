@@ -100,7 +100,9 @@ internal sealed class ExportChecks(EntrySet entries)
     /// </summary>
     public static string? ValidateNewTarget((DiscoveryChain Before, DiscoveryChain After) chains)
     {
-        var known = ListTargets(chains.Before).Select(static target => target.Service).ToHashSet(StringComparer.Ordinal);
+        var known = ListTargets(chains.Before)
+            .Select(static target => target.Service)
+            .ToHashSet(StringComparer.Ordinal);
         return ListTargets(chains.After).FirstOrDefault(target => !known.Contains(target.Service)) is { } added
             ? $"peer exported service {GoQuote.Quote(chains.After.ServiceName)} uses protocol={GoQuote.Quote(chains.After.Protocol)} "
                 + $"and cannot introduce new discovery chain targets like {GoQuote.Quote(added.ID)}"

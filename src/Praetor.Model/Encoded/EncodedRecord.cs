@@ -86,7 +86,8 @@ public sealed class EncodedRecord : IRaftIndexed
     {
         var extent = new MsgPackExtent();
         extent.Measure(_encoded, int.MaxValue);
-        var byRecords = (3L * _encoded.Length) + (HeapSize.EstimateObject(fields: 8) * StoredValues.RecordsIn(_encoded));
+        var byRecords =
+            (3L * _encoded.Length) + (HeapSize.EstimateObject(fields: 8) * StoredValues.RecordsIn(_encoded));
 
         // A small map looks like a record, but each of its keys and values is an object.
         var byValues = _encoded.Length + (extent.Decoded with { Records = 0 }).Bytes;

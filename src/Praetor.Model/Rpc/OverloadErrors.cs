@@ -27,7 +27,8 @@ public static class OverloadErrors
     );
 
     /// <summary>The error for a request that <see cref="QueueClient.AdmitAsync"/> has rejected.</summary>
-    public static RpcError FromReason(RejectionReason reason) => reason == RejectionReason.MemoryPressure ? HeapFull : QueueTimedOut;
+    public static RpcError FromReason(RejectionReason reason) =>
+        reason == RejectionReason.MemoryPressure ? HeapFull : QueueTimedOut;
 
     /// <summary>
     /// Counts the rejection of a claim that found no room for this many bytes, and returns its error.

@@ -72,7 +72,10 @@ public sealed class ReadableCatalog(
             ],
             Nodes =
             [
-                .. ranked.Where(it => search.Matches(it.Node)).Take(request.Nodes).Select(it => BuildRow(dumpOf(it.Node))),
+                .. ranked
+                    .Where(it => search.Matches(it.Node))
+                    .Take(request.Nodes)
+                    .Select(it => BuildRow(dumpOf(it.Node))),
             ],
         };
     }

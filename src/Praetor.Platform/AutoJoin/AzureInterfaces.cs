@@ -34,7 +34,9 @@ internal sealed class AzureInterfaces(CloudApi api, Func<JoinQuery, string, Canc
             request.Headers.Authorization = new("Bearer", token);
             var page = await api.JsonAsync(request, cancellationToken);
             found.AddRange(
-                page.ItemsAt("value").Where(it => tag.Length == 0 || it.TextAt("tags", tag) == value).Select(ReadAddress)
+                page.ItemsAt("value")
+                    .Where(it => tag.Length == 0 || it.TextAt("tags", tag) == value)
+                    .Select(ReadAddress)
             );
             next = page.TextAt("nextLink");
         }

@@ -34,5 +34,6 @@ internal sealed class FaultFilter(HTTPFault settings, TimeProvider time) : IRequ
         return Draws(settings.Abort?.Percentage) ? _abort : null;
     }
 
-    private static bool Draws(FractionalPercent? percent) => Random.Shared.NextDouble() < EnvoyValues.ToFraction(percent);
+    private static bool Draws(FractionalPercent? percent) =>
+        Random.Shared.NextDouble() < EnvoyValues.ToFraction(percent);
 }

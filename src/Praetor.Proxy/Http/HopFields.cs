@@ -83,7 +83,8 @@ internal static class HopFields
     /// </summary>
     private static string WithNamesKept(string value) =>
         !value.Contains(',', StringComparison.Ordinal) ? value
-        : SplitTokens(value) is var tokens && tokens.Any(static it => it is "close" or "upgrade") ? $"{value},keep-alive"
+        : SplitTokens(value) is var tokens && tokens.Any(static it => it is "close" or "upgrade")
+            ? $"{value},keep-alive"
         : string.Join(',', tokens.Where(static it => it != "keep-alive"));
 
     /// <summary>

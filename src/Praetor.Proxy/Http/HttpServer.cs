@@ -38,7 +38,11 @@ internal sealed class HttpServer
     public HttpServer(bool isHttp2, int headersKiB, ProxyLog log)
     {
         _log = log;
-        _kestrel = new KestrelServer(Options.Create(BuildOptions(isHttp2, headersKiB * 1024)), this, new KestrelLog(log));
+        _kestrel = new KestrelServer(
+            Options.Create(BuildOptions(isHttp2, headersKiB * 1024)),
+            this,
+            new KestrelLog(log)
+        );
         _started = _kestrel.StartAsync(this, CancellationToken.None);
     }
 

@@ -69,7 +69,8 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
 
     /// <summary>The first value of a cookie, without quotes around it; null if it is missing.</summary>
     public string? Cookie(string name) =>
-        FindValue(string.Join<string?>(';', Headers.Cookie), ';', name) is var value && value is ['"', .. var inner, '"']
+        FindValue(string.Join<string?>(';', Headers.Cookie), ';', name) is var value
+        && value is ['"', .. var inner, '"']
             ? inner
             : value;
 

@@ -81,7 +81,9 @@ internal sealed class AccessLogFormat
             case Value.KindOneofCase.StringValue:
                 var text = new TrafficFormat(format.StringValue);
                 return traffic =>
-                    text.FormatTyped(traffic) is var value && value is long number ? number : (JsonNode?)(value as string);
+                    text.FormatTyped(traffic) is var value && value is long number
+                        ? number
+                        : (JsonNode?)(value as string);
             case Value.KindOneofCase.NumberValue when double.IsFinite(format.NumberValue):
                 return _ => format.NumberValue;
             case Value.KindOneofCase.BoolValue:

@@ -113,7 +113,8 @@ internal sealed class ResourceReader(Action<string> ignored)
     private void VisitFields(IMessage message, int depth)
     {
         var type = message.Descriptor;
-        var supported = SupportedFields.FindFields(type.FullName) ?? throw RejectedResourceException.Unsupported(type.FullName);
+        var supported =
+            SupportedFields.FindFields(type.FullName) ?? throw RejectedResourceException.Unsupported(type.FullName);
         if (supported.Contains("*"))
         {
             return;

@@ -252,7 +252,11 @@ internal sealed class ApiResources
                 it.Service?.Port ?? 0
             )
         );
-        var cluster = BuildCluster(FormatClusterName(upstream), addresses, ReadTimeout(upstream.Config, "connect_timeout_ms", 10_000));
+        var cluster = BuildCluster(
+            FormatClusterName(upstream),
+            addresses,
+            ReadTimeout(upstream.Config, "connect_timeout_ms", 10_000)
+        );
         var sni = $"{expected.Service}.default.{expected.Datacenter}.internal.{expected.Host}";
         cluster.TransportSocket = new()
         {

@@ -61,7 +61,10 @@ internal sealed class DownstreamTls
                 static it => $"spiffe://{it}/"
             ),
         ];
-        (_versions, _suites) = (TlsMaterials.ChooseVersions(common.TlsParams), TlsMaterials.ChooseSuites(common.TlsParams));
+        (_versions, _suites) = (
+            TlsMaterials.ChooseVersions(common.TlsParams),
+            TlsMaterials.ChooseSuites(common.TlsParams)
+        );
 
         // Skip ALPN, which HTTP/1.1 does not need. Otherwise a client that offers only h2, such as Consul's own proxy,
         // would be rejected. Envoy continues without ALPN in that case.

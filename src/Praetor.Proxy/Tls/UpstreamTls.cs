@@ -66,7 +66,10 @@ internal sealed class UpstreamTls
             : throw new RejectedResourceException(
                 "a label of the SNI has more than 63 characters: shorten the name of the service or subset"
             );
-        (_versions, _suites) = (TlsMaterials.ChooseVersions(common.TlsParams), TlsMaterials.ChooseSuites(common.TlsParams));
+        (_versions, _suites) = (
+            TlsMaterials.ChooseVersions(common.TlsParams),
+            TlsMaterials.ChooseSuites(common.TlsParams)
+        );
         _protocols = TlsMaterials.ChooseProtocols(common);
     }
 

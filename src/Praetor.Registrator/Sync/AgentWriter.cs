@@ -100,7 +100,11 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger log
                 return "added";
             case ServiceChange.Report { Result: var result }:
                 var body = new JsonObject { ["Status"] = result.Status, ["Output"] = result.Output }.ToJsonString();
-                await agent.UpdateCheckAsync(ServiceChange.FormatCheckId(change.Id), Encoding.UTF8.GetBytes(body), limit);
+                await agent.UpdateCheckAsync(
+                    ServiceChange.FormatCheckId(change.Id),
+                    Encoding.UTF8.GetBytes(body),
+                    limit
+                );
                 return null;
             default:
                 await agent.DeregisterServiceAsync(change.Id, limit);

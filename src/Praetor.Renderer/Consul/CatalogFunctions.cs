@@ -156,7 +156,8 @@ internal static class CatalogFunctions
             IsShared = true,
         };
 
-    private static string FormatQueryName(string kind, string argument) => argument.Length == 0 ? kind : $"{kind}({argument})";
+    private static string FormatQueryName(string kind, string argument) =>
+        argument.Length == 0 ? kind : $"{kind}({argument})";
 
     /// <summary>A node with its services. Without a name it is the agent's own node.</summary>
     private sealed class NodeQuery : BlockingQuery

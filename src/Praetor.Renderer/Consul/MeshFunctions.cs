@@ -17,7 +17,12 @@ internal static class MeshFunctions
                 "caRoots",
                 () =>
                     queries.FetchList(
-                        new BlockingQuery("connect.caroots", ServerKind.Consul, "/v1/agent/connect/ca/roots", ReadRoots),
+                        new BlockingQuery(
+                            "connect.caroots",
+                            ServerKind.Consul,
+                            "/v1/agent/connect/ca/roots",
+                            ReadRoots
+                        ),
                         ConsulTypes.Roots
                     )
             )

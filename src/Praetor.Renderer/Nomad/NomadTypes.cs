@@ -62,7 +62,9 @@ internal static class NomadTypes
             .Named(
                 "dependency.NomadVarItems",
                 new FunctionSet()
-                    .Add(Method<GoMap>("Keys", static map => GoValues.ToList(ListPairs(map).Select(static it => it.Key))))
+                    .Add(
+                        Method<GoMap>("Keys", static map => GoValues.ToList(ListPairs(map).Select(static it => it.Key)))
+                    )
                     .Add(
                         Method<GoMap>(
                             "Values",

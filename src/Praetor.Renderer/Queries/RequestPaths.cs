@@ -21,7 +21,8 @@ internal static class RequestPaths
     /// path would read as the current directory.
     /// </summary>
     /// <exception cref="TemplateException">It has the segment <c>.</c> or <c>..</c>.</exception>
-    public static string EscapeName(string name) => name.Split('/').Contains(".") ? throw Rejection(name, ".") : Escape(name);
+    public static string EscapeName(string name) =>
+        name.Split('/').Contains(".") ? throw Rejection(name, ".") : Escape(name);
 
     private static TemplateException Rejection(string name, string segment) =>
         new($"{GoQuote.Quote(name)} has the segment \"{segment}\", which would lead to another path");

@@ -56,8 +56,10 @@ internal sealed class SecretQuery : Query
     /// <param name="path">Without outer slashes.</param>
     /// <param name="pairs">What to write; null to read.</param>
     public SecretQuery(string path, JsonObject? pairs)
-        : base(pairs is null ? $"vault.read({path})" : $"vault.write({path} -> {ComputeDigest(pairs)})", ServerKind.Vault) =>
-        (_path, _pairs, IsSecret) = (path, pairs, true);
+        : base(
+            pairs is null ? $"vault.read({path})" : $"vault.write({path} -> {ComputeDigest(pairs)})",
+            ServerKind.Vault
+        ) => (_path, _pairs, IsSecret) = (path, pairs, true);
 
     /// <summary>Replaces the pairs in the name of a query: the name is logged, and the pairs may be secret.</summary>
     public static string ComputeDigest(JsonObject pairs) =>

@@ -122,7 +122,8 @@ public sealed class ConfigEntryApi
         CancellationToken cancellationToken
     ) => _transport.SendAsync(ApiRequest.Get(BuildPath(kind, name), options), cancellationToken);
 
-    private static string BuildPath(string kind, string name) => $"/v1/config/{GoUrl.Segment(kind)}/{GoUrl.Segment(name)}";
+    private static string BuildPath(string kind, string name) =>
+        $"/v1/config/{GoUrl.Segment(kind)}/{GoUrl.Segment(name)}";
 
     private static ApiRequest WithIndex(ApiRequest request, ulong? index) =>
         index is { } known ? request.With("cas", known.ToString(CultureInfo.InvariantCulture)) : request;

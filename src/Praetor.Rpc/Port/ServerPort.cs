@@ -228,7 +228,10 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private async Task ServeSessionAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
         using var lease = options.Queue.LeaseConnection(client, MemoryCosts.MultiplexedConnection);
-        var session = new YamuxSession(connection, isClient: false, time) { NewClaim = CreateAdmission(client).NewClaim };
+        var session = new YamuxSession(connection, isClient: false, time)
+        {
+            NewClaim = CreateAdmission(client).NewClaim,
+        };
         var running = session.RunAsync(stopping);
         var open = new List<Task>();
         try

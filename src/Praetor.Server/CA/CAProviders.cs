@@ -49,7 +49,8 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
         }
     }
 
-    private string ComputeStateId(CAProviderConfig common) => ProviderSettings.ComputeStateId(common, settings.IsPrimary);
+    private string ComputeStateId(CAProviderConfig common) =>
+        ProviderSettings.ComputeStateId(common, settings.IsPrimary);
 
     private VaultProvider GetOrCreateVault(CAProviderConfig common, VaultConfig config)
     {

@@ -87,7 +87,9 @@ internal sealed class ServiceSubject(string service)
             DeletedInstances = names,
             Bytes =
                 written.Sum(Measure)
-                + names.Sum(static it => DeletionBytes + HeapSize.EstimateText(it.Node) + HeapSize.EstimateText(it.ServiceID)),
+                + names.Sum(static it =>
+                    DeletionBytes + HeapSize.EstimateText(it.Node) + HeapSize.EstimateText(it.ServiceID)
+                ),
         };
     }
 }

@@ -87,7 +87,10 @@ internal sealed class HistoryEpochs(
         await gate.RaiseAsync(cancellationToken);
         if (limits.Stored.Version < ClusterVersions.V1)
         {
-            List<VersionLimit> obstacles = [.. limits.ListLimitsForRaising().Where(static it => it.Version < ClusterVersions.V1)];
+            List<VersionLimit> obstacles =
+            [
+                .. limits.ListLimitsForRaising().Where(static it => it.Version < ClusterVersions.V1),
+            ];
             return obstacles.Count == 0
                 ? RpcError.NoLeader
                 : new RpcError(

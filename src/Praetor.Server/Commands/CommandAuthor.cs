@@ -35,7 +35,10 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// </summary>
     public ReadOnlyMemory<byte> AddTo(ReadOnlyMemory<byte> command)
     {
-        if (AccessorId is not { Length: > 0 } author || FindMap(command.Span, out var kind) is not { IsEmpty: false } map)
+        if (
+            AccessorId is not { Length: > 0 } author
+            || FindMap(command.Span, out var kind) is not { IsEmpty: false } map
+        )
         {
             return command;
         }

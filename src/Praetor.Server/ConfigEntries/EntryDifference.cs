@@ -27,7 +27,10 @@ internal static class EntryDifference
         var present = local.ToDictionary(GetKey);
         foreach (var entry in primary.Where(entry => kinds.Contains(entry.Kind)).Select(ProxyProtocol.Filled))
         {
-            if (!present.TryGetValue(GetKey(entry), out var known) || GetOrComputeHash(known) != GetOrComputeHash(entry))
+            if (
+                !present.TryGetValue(GetKey(entry), out var known)
+                || GetOrComputeHash(known) != GetOrComputeHash(entry)
+            )
             {
                 yield return new ConfigEntryRequest(entry, ConfigEntryOp.Upsert);
             }
@@ -37,5 +40,6 @@ internal static class EntryDifference
     private static (string Kind, string Name) GetKey(ConfigEntry entry) => (entry.Kind, entry.Name);
 
     /// <summary>Computes the hash if it is missing, as in config entries from Consul's controllers.</summary>
-    private static ulong GetOrComputeHash(ConfigEntry entry) => entry.Hash is var hash and > 0 ? hash : entry.WithHash().Hash;
+    private static ulong GetOrComputeHash(ConfigEntry entry) =>
+        entry.Hash is var hash and > 0 ? hash : entry.WithHash().Hash;
 }

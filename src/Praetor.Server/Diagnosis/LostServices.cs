@@ -38,7 +38,11 @@ internal static class LostServices
         return removals.Select(it => Examine(it, members[it.Node], checks[it.Service])).OfType<Finding>();
     }
 
-    private static Finding? Examine(JournalEvent removal, IEnumerable<JournalEvent> member, IEnumerable<JournalEvent> checks)
+    private static Finding? Examine(
+        JournalEvent removal,
+        IEnumerable<JournalEvent> member,
+        IEnumerable<JournalEvent> checks
+    )
     {
         var hasFailed = member.LastOrDefault(it => it.Index < removal.Index)?.Action == "failed";
         if (member.Any(it => it.Index == removal.Index && it.Action == "left"))

@@ -47,7 +47,9 @@ public sealed class GatewayLocator
                 return local;
             }
 
-            var primary = PickLocked(FederationRules.ListGateways(states, datacenter, isRemote: true).Union(_configured));
+            var primary = PickLocked(
+                FederationRules.ListGateways(states, datacenter, isRemote: true).Union(_configured)
+            );
             return _failures < FailuresMax ? [.. local, .. primary] : [.. primary, .. local];
         }
     }

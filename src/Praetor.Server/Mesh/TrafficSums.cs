@@ -48,7 +48,11 @@ internal static class TrafficSums
     }
 
     /// <summary>Sums the counts that <see cref="Filter"/> has returned.</summary>
-    public static List<EdgeTraffic> SumByEdge(IEnumerable<ProxyStatus> proxies, Authorizer permissions, DateTimeOffset now) =>
+    public static List<EdgeTraffic> SumByEdge(
+        IEnumerable<ProxyStatus> proxies,
+        Authorizer permissions,
+        DateTimeOffset now
+    ) =>
         [
             .. from proxy in proxies
             from count in proxy.Traffic ?? []

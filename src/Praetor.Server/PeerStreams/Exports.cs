@@ -37,9 +37,13 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
     private HashSet<string> InMesh => field ??= new(view.MeshServiceNames(), NameCase.Comparer);
 
     private HashSet<string> Routed =>
-        field ??= new(RoutingEntries.Kinds.SelectMany(_entries.ListKind).Select(static it => it.Name), NameCase.Comparer);
+        field ??= new(
+            RoutingEntries.Kinds.SelectMany(_entries.ListKind).Select(static it => it.Name),
+            NameCase.Comparer
+        );
 
-    private IReadOnlyList<ConfigEntry> Gateways => field ??= [.. _entries.ListKind(ConfigEntryKinds.TerminatingGateway)];
+    private IReadOnlyList<ConfigEntry> Gateways =>
+        field ??= [.. _entries.ListKind(ConfigEntryKinds.TerminatingGateway)];
 
     /// <summary>Returns the services that are exported to a peer.</summary>
     public PeerExports To(string peer)

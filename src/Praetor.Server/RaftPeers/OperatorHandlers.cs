@@ -62,7 +62,9 @@ internal sealed class OperatorHandlers(
                     Leader = server.Id == view.Leader?.Id,
                     ProtocolVersion = RaftProtocol,
                     Voter = server.Suffrage == Suffrage.Voter,
-                    LastIndex = responses.TryGetValue(server.Id, out var now) ? now.LastIndex : FindLastIndex(server.Id),
+                    LastIndex = responses.TryGetValue(server.Id, out var now)
+                        ? now.LastIndex
+                        : FindLastIndex(server.Id),
                 }),
             ],
         };
@@ -219,7 +221,9 @@ internal sealed class OperatorHandlers(
                 RpcErrorCode.Conflict,
                 "another Raft configuration change or leadership transfer is not finished yet, try again"
             ),
-            ClusterChangeStatus.Rejected => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
+            ClusterChangeStatus.Rejected => RpcError.Invalid(
+                "the Raft configuration would have no voter, or would not change"
+            ),
             ClusterChangeStatus.Stopped => RpcError.RaftStopped,
             _ => throw new Foundation.InvariantException($"Unknown status {status}."),
         };

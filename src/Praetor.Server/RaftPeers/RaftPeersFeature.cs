@@ -42,7 +42,14 @@ internal static class RaftPeersFeature
             core.NewRandom(),
             core.Logger<RaftPeersReconciler>()
         );
-        var loop = new RaftPeersLoop(core.Seams.Lan, core.Raft.Identity, reconciler, autopilot, core.Settings, core.Time);
+        var loop = new RaftPeersLoop(
+            core.Seams.Lan,
+            core.Raft.Identity,
+            reconciler,
+            autopilot,
+            core.Settings,
+            core.Time
+        );
         loop.AddTo(core.LeaderTasks);
         return loop;
     }

@@ -56,7 +56,8 @@ internal static class FeedWeight
     public static long Measure(IReadOnlyList<RecordWrite<DirEntry>> writes) =>
         ChangeBytes + writes.Sum(static write => KvWriteBytes + (write.Before?.HeapBytes() ?? 0));
 
-    private static HashSet<object> ToReferenceSet(IEnumerable<object> items) => new(items, ReferenceEqualityComparer.Instance);
+    private static HashSet<object> ToReferenceSet(IEnumerable<object> items) =>
+        new(items, ReferenceEqualityComparer.Instance);
 
     private static IEnumerable<object> ListParts(CheckServiceNode? instance) =>
         (

@@ -34,7 +34,8 @@ internal static class LogChecksums
         {
             return new()
             {
-                Checksum = $"{raft.ComputeChecksum((new LogIndex(range.FirstIndex), new LogIndex(range.LastIndex))):x8}",
+                Checksum =
+                    $"{raft.ComputeChecksum((new LogIndex(range.FirstIndex), new LogIndex(range.LastIndex))):x8}",
             };
         }
         catch (StorageException compacted) when (compacted.IsMissing)

@@ -18,7 +18,8 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
     public int Usable => Math.Max(Attainable, Math.Min(Stored.Version, Lowest(ListClusterLimits())));
 
     /// <summary>Whether a Consul server of any datacenter may receive a config entry that is written now.</summary>
-    public bool MayReachConsul => Lowest(ListLimitsForRaising().Concat(ListOtherDatacenterLimits())) == ClusterVersions.Consul;
+    public bool MayReachConsul =>
+        Lowest(ListLimitsForRaising().Concat(ListOtherDatacenterLimits())) == ClusterVersions.Consul;
 
     public static int Lowest(IEnumerable<VersionLimit> limits) =>
         limits.Select(static it => it.Version).Append(ClusterVersions.Latest).Min();

@@ -23,7 +23,8 @@ public sealed partial class StateTransaction
 
     /// <summary>The entries of the terminating gateways that list the name.</summary>
     private IEnumerable<ConfigEntry> GatewaysListing(string service) =>
-        ListEntries(ConfigEntryKinds.TerminatingGateway).Where(gateway => StateView.GetListedNames(gateway).Contains(service));
+        ListEntries(ConfigEntryKinds.TerminatingGateway)
+            .Where(gateway => StateView.GetListedNames(gateway).Contains(service));
 
     /// <summary>The instances that have the gateway's name. As in Consul, they may be of any kind.</summary>
     private List<(string Node, NodeService Service)> ListGatewayInstances(ConfigEntry gateway) =>

@@ -23,7 +23,8 @@ public sealed partial class StateView
 
     /// <summary>Whether a terminating gateway serves a service, by its name or by the wildcard.</summary>
     public bool IsLinked(ConfigEntry gateway, string service) =>
-        service != Wildcard && (GetListedNames(gateway).Contains(service) || (HasWildcard(gateway) && IsOutsideMesh(service)));
+        service != Wildcard
+        && (GetListedNames(gateway).Contains(service) || (HasWildcard(gateway) && IsOutsideMesh(service)));
 
     /// <summary>
     /// Whether a terminating gateway's wildcard covers a service. The service must have a non-native instance, or be a

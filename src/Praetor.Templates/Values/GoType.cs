@@ -140,7 +140,8 @@ public sealed record GoType(string Name, GoKind Kind)
         new($"map[{key}]{element}", GoKind.Map) { Key = key, Element = element };
 
     /// <summary>The type <c>&lt;-chan element</c>.</summary>
-    public static GoType CreateChannel(GoType element) => new($"<-chan {element}", GoKind.Channel) { Element = element };
+    public static GoType CreateChannel(GoType element) =>
+        new($"<-chan {element}", GoKind.Channel) { Element = element };
 
     /// <summary>
     /// Creates a distinct type with the same values as this type, as <c>type Tags []string</c> does in Go.

@@ -263,7 +263,11 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
                                 $"there is no usable jwt-provider {GoQuote.Quote(provider.Name)}"
                             )
                     ),
-                    [.. (provider.VerifyClaims ?? []).Select(claim => BuildClaim(provider, claim.Path ?? [], claim.Value))]
+                    [
+                        .. (provider.VerifyClaims ?? []).Select(claim =>
+                            BuildClaim(provider, claim.Path ?? [], claim.Value)
+                        ),
+                    ]
                 )
             ),
         ]);

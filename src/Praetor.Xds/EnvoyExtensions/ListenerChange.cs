@@ -47,7 +47,12 @@ internal sealed class ListenerChange(ResourceDraft draft)
     {
         var filter = new Lazy<Filter>(() => ListenerStyle.CreateFilter(name, config()));
         return chain =>
-            Insert(draft, chain.Filters, filter.Value, ChoosePosition([.. chain.Filters.Select(static it => it.Name)], place));
+            Insert(
+                draft,
+                chain.Filters,
+                filter.Value,
+                ChoosePosition([.. chain.Filters.Select(static it => it.Name)], place)
+            );
     }
 
     /// <summary>Changes the sidecar's listeners for one direction. An empty direction means <c>inbound</c>.</summary>

@@ -55,7 +55,10 @@ internal sealed class ApiCertificates(
         return named switch
         {
             [] => [],
-            [var only] => [(only.Name, BuildChain(inline is [{ } entry] ? CreateContext(entry) : CreateContext(files)))],
+            [var only] =>
+            [
+                (only.Name, BuildChain(inline is [{ } entry] ? CreateContext(entry) : CreateContext(files))),
+            ],
             _ => [.. ByName(inline), ("default", BuildChain(files.Count > 0 ? CreateContext(files) : ContextOfLeaf()))],
         };
     }
@@ -89,7 +92,10 @@ internal sealed class ApiCertificates(
         return new()
         {
             TlsParams = Parameters(),
-            TlsCertificates = { MeshIdentity.BuildInlineCertificate((certificate.Certificate, certificate.PrivateKey)) },
+            TlsCertificates =
+            {
+                MeshIdentity.BuildInlineCertificate((certificate.Certificate, certificate.PrivateKey)),
+            },
         };
     }
 
@@ -103,7 +109,11 @@ internal sealed class ApiCertificates(
         foreach (var it in certificates.OfType<FileSystemCertificate>())
         {
             frontend.Resources.Add(
-                new Secret { Name = it.Name, TlsCertificate = MeshIdentity.BuildFileCertificate((it.Certificate, it.PrivateKey)) }
+                new Secret
+                {
+                    Name = it.Name,
+                    TlsCertificate = MeshIdentity.BuildFileCertificate((it.Certificate, it.PrivateKey)),
+                }
             );
             common.TlsCertificateSdsSecretConfigs.Add(
                 new SdsSecretConfig

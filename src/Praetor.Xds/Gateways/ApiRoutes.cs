@@ -59,7 +59,12 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         // Use another name if the routes require a JWT. Envoy drains a replaced listener for minutes, and an old
         // listener without the RBAC filter must not get routes that rely on that filter.
         var name = string.Create(CultureInfo.InvariantCulture, $"{port}{(policies.HasAny ? "_jwt" : "")}");
-        return Frontend.BuildRoutes(context, name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
+        return Frontend.BuildRoutes(
+            context,
+            name,
+            port,
+            [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]
+        );
     }
 
     private static (int Path, int Headers, int Query) Rank(HttpRouteMatch match) =>

@@ -105,7 +105,9 @@ internal static class ApiRule
                     RequestHeaders = HeaderMerge.Merge((request, inner.Definition?.RequestHeaders)),
                     ResponseHeaders = HeaderMerge.Merge((inner.Definition?.ResponseHeaders, response)),
                 };
-                budget.Charge(BytesPerItem * (1L + CountChanges(both.RequestHeaders) + CountChanges(both.ResponseHeaders)));
+                budget.Charge(
+                    BytesPerItem * (1L + CountChanges(both.RequestHeaders) + CountChanges(both.ResponseHeaders))
+                );
                 shares.Add(
                     new Share(
                         inner.Cluster,

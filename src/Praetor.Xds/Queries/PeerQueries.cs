@@ -81,7 +81,8 @@ internal sealed record PeerBundleQuery(string Peer) : PeerListQuery<PeerBundle>
         context.CallAsync(
             PeeringMethods.ReadTrustBundle,
             new PeeringQuery { Name = Peer },
-            static reply => reply.Bundle is { } bundle ? [PeerBundle.FromTrustBundle(bundle)] : Array.Empty<PeerBundle>(),
+            static reply =>
+                reply.Bundle is { } bundle ? [PeerBundle.FromTrustBundle(bundle)] : Array.Empty<PeerBundle>(),
             cancellationToken
         );
 }

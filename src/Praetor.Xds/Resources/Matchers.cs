@@ -63,7 +63,10 @@ internal static class Matchers
         HeaderMatcher matcher = header switch
         {
             { Regex.Length: > 0 } => new() { SafeRegexMatch = UsersPattern(header.Regex, budget) },
-            { Present: false, IgnoreCase: true } or { Contains.Length: > 0 } => new() { StringMatch = BuildTextMatcher(header) },
+            { Present: false, IgnoreCase: true } or { Contains.Length: > 0 } => new()
+            {
+                StringMatch = BuildTextMatcher(header),
+            },
             { Exact.Length: > 0 } => new() { ExactMatch = header.Exact },
             { Prefix.Length: > 0 } => new() { PrefixMatch = header.Prefix },
             { Suffix.Length: > 0 } => new() { SuffixMatch = header.Suffix },

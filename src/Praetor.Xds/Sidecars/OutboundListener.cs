@@ -57,7 +57,9 @@ internal sealed class OutboundListener(
         AddDestinations(destinations);
 
         var listener = style.NewListener(context, Name, CreateAddress(_config), TrafficDirection.Outbound);
-        listener.FilterChains.Add(_chains.OrderBy(static it => GetSortKey(it.FilterChainMatch), StringComparer.Ordinal));
+        listener.FilterChains.Add(
+            _chains.OrderBy(static it => GetSortKey(it.FilterChainMatch), StringComparer.Ordinal)
+        );
         listener.ListenerFilters.Add(OriginalDestination());
         if (_chains.Exists(static it => it.FilterChainMatch.ServerNames.Count > 0))
         {

@@ -62,7 +62,11 @@ internal static class CommandLine
         try
         {
             // Ctrl-C terminates the process, as with Consul's CLI. The agent installs its own signal handlers.
-            return await new CommandRunner(CreateTable()).RunAsync(context, ExpandAliases(args), CancellationToken.None);
+            return await new CommandRunner(CreateTable()).RunAsync(
+                context,
+                ExpandAliases(args),
+                CancellationToken.None
+            );
         }
         catch (OutputException failure)
         {

@@ -178,7 +178,12 @@ internal sealed class ProxyCommand : ApiCommand
                 Sources =
                 [
                     .. plan.Sources,
-                    await ChooseSourceAsync(context, CreateClient(context, choice) ?? client, choice, cancellationToken),
+                    await ChooseSourceAsync(
+                        context,
+                        CreateClient(context, choice) ?? client,
+                        choice,
+                        cancellationToken
+                    ),
                 ],
             };
         }

@@ -69,7 +69,11 @@ internal sealed class ClientRole : IAgentRole
                 Meters = meters,
             }
         );
-        Queue = FairQueue.CreateForProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null, Tokens.Recognize);
+        Queue = FairQueue.CreateForProcess(
+            TimeProvider.System,
+            Tokens.IsEnabled ? Tokens.GetClient : null,
+            Tokens.Recognize
+        );
         Snapshots = new RemoteSnapshots(
             new SnapshotDialer(_outgoing.Dialer),
             _outgoing.Connections,

@@ -111,7 +111,11 @@ internal sealed class GrpcPorts : IDisposable
         _peerServer.Dispose();
     }
 
-    private GrpcServer CreateServer(IEnumerable<IGrpcService> services, ILoggerFactory loggers, IMeterFactory? meters) =>
+    private GrpcServer CreateServer(
+        IEnumerable<IGrpcService> services,
+        ILoggerFactory loggers,
+        IMeterFactory? meters
+    ) =>
         new(services, _queue, TimeProvider.System, loggers, meters)
         {
             IdleTimeout = HandshakeTimeout,

@@ -38,7 +38,11 @@ internal static partial class HttpInterface
             loggers
         );
 
-    private static HttpsListeners? CreateHttpsListeners(AgentConfig config, AgentCertificates certificates, ILoggerFactory loggers)
+    private static HttpsListeners? CreateHttpsListeners(
+        AgentConfig config,
+        AgentCertificates certificates,
+        ILoggerFactory loggers
+    )
     {
         if (config.Addresses.Https.Count == 0)
         {

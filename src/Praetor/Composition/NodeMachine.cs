@@ -16,7 +16,13 @@ namespace Praetor.Composition;
 internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory loggers)
 {
     private readonly ServerCertificate? _certificate = ReadCAKey(config) is { } key
-        ? new(config.Tls.Rpc, key, ListNames(config.Node), TimeProvider.System, loggers.CreateLogger<ServerCertificate>())
+        ? new(
+            config.Tls.Rpc,
+            key,
+            ListNames(config.Node),
+            TimeProvider.System,
+            loggers.CreateLogger<ServerCertificate>()
+        )
         {
             Addresses = [.. new[] { config.Addresses.Advertise, config.Addresses.Bind }.Where(IsSpecific).Distinct()],
         }

@@ -296,7 +296,12 @@ internal sealed class ServerRole : IAgentRole
 
     private IEnumerable<IGrpcService> ServicesOfPort(AgentConfig config) =>
         ServerPortServices
-            .Create(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null, Reads)
+            .Create(
+                _grpcCalls,
+                _server.Dataplanes,
+                config.Performance.ServesStreams ? _server.Subscriptions : null,
+                Reads
+            )
             .Append(PeerService);
 
     private ServerPortOptions BuildPortOptions(

@@ -49,7 +49,9 @@ internal sealed class Shop : IDisposable
     {
         var instance = ShopInstance.All.First(it => it.Port == http.Connection.LocalPort);
         var upstreams = http.Request.Path == "/health" ? [] : instance.Upstreams;
-        var calls = await Task.WhenAll(upstreams.Select(it => CallAsync(it, instance.GetUpstreamPort(it), http.RequestAborted)));
+        var calls = await Task.WhenAll(
+            upstreams.Select(it => CallAsync(it, instance.GetUpstreamPort(it), http.RequestAborted))
+        );
         (http.Response.StatusCode, var text) =
             IsBroken && instance.Service == "payments" ? (500, "the bank does not respond")
             : Array.Find(calls, static it => it.Status != 200) is { } failed ? (502, $"{failed.Service} failed")

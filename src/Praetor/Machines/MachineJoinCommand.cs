@@ -178,7 +178,11 @@ internal sealed class MachineJoinCommand : SetUpCommand
         ?? throw new CommandException("The first argument must be a complete join token, or - for standard input.");
 
     private static List<IPEndPoint> ListServers(IReadOnlyList<string> arguments, JoinToken token, AgentConfig config) =>
-        [.. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it => ParseAddress(it, config.Ports.Server))];
+        [
+            .. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it =>
+                ParseAddress(it, config.Ports.Server)
+            ),
+        ];
 
     private static Task<(Admission Admission, string CACertificates)> RequestAsync(
         CommandContext context,

@@ -37,7 +37,10 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
         try
         {
             var hash = await ReadAsync(name, it => CopyAndHashAsync(it, copy, cancellationToken));
-            var file = await ReadAsync(BackupName.FormatIdentityName(name), it => ReadIdentityAsync(it, cancellationToken));
+            var file = await ReadAsync(
+                BackupName.FormatIdentityName(name),
+                it => ReadIdentityAsync(it, cancellationToken)
+            );
             return Validate(IdentityFile.Open(file, key, hash, out var identity)) is { } reason
                 ? throw Rejection(reason)
                 : new VerifiedBackup(identity, copy);

@@ -47,7 +47,11 @@ public sealed class EnvoyClient(XdsCall call, Node node)
                 );
                 break;
             case ResourceType.Listener:
-                await FollowAsync(response, ResourceType.Route, static it => ListRoutes(it.Resource_.Unpack<Listener>()));
+                await FollowAsync(
+                    response,
+                    ResourceType.Route,
+                    static it => ListRoutes(it.Resource_.Unpack<Listener>())
+                );
                 break;
             case ResourceType.Assignment:
                 _missing.ExceptWith(response.Resources.Select(static it => it.Name));

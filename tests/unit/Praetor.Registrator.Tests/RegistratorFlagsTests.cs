@@ -12,7 +12,9 @@ public sealed class RegistratorFlagsTests
     [InlineData("consul-unix:///run/consul.sock", "unix:///run/consul.sock", false)]
     public void Uri_names_the_agent(string uri, string address, bool usesTls)
     {
-        var agent = Scene.ParseSettings(uri, [], ("CONSUL_HTTP_ADDR", "default:1"), ("CONSUL_HTTP_TOKEN", "secret")).Agent;
+        var agent = Scene
+            .ParseSettings(uri, [], ("CONSUL_HTTP_ADDR", "default:1"), ("CONSUL_HTTP_TOKEN", "secret"))
+            .Agent;
 
         Assert.Equal((address, usesTls, "secret"), (agent.Address, agent.UseTls, agent.Token));
     }

@@ -53,9 +53,11 @@ internal sealed class Scene(params string[] flags)
         return declared.BuildSettings(uri, environment.ToDictionary().GetValueOrDefault, NullLogger.Instance);
     }
 
-    public static EngineJson ToEngineJson(JsonNode node) => EngineJson.Parse(Encoding.UTF8.GetBytes(node.ToJsonString()));
+    public static EngineJson ToEngineJson(JsonNode node) =>
+        EngineJson.Parse(Encoding.UTF8.GetBytes(node.ToJsonString()));
 
-    public static Container ReadContainer(string row) => Container.FromInspection(ToEngineJson(Recorded[row]["inspect"]!));
+    public static Container ReadContainer(string row) =>
+        Container.FromInspection(ToEngineJson(Recorded[row]["inspect"]!));
 
     public Container Run(Container container)
     {

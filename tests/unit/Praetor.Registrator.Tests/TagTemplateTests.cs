@@ -31,5 +31,9 @@ public sealed class TagTemplateTests
         Assert.ThrowsAsync<TemplateException>(() => ExecuteAsync(text));
 
     private static Task<string> ExecuteAsync(string text) =>
-        new TagTemplate(text).ExecuteAsync(Scene.ToEngineJson(Scene.Recorded["named"]["inspect"]!), new FakeWeb(), default);
+        new TagTemplate(text).ExecuteAsync(
+            Scene.ToEngineJson(Scene.Recorded["named"]["inspect"]!),
+            new FakeWeb(),
+            default
+        );
 }

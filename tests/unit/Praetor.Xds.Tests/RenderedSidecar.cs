@@ -29,12 +29,14 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
 
     public Locality? Locality { get; init; }
 
-    public Func<InstancesQuery, Instance[]> ListInstances { get; init; } = _ => [new() { Host = "10.0.0.1", Port = 80 }];
+    public Func<InstancesQuery, Instance[]> ListInstances { get; init; } =
+        _ => [new() { Host = "10.0.0.1", Port = 80 }];
 
     /// <summary>See <see cref="GivenNodes.Peers"/>.</summary>
     public Func<NodeKey, object?> Peers { get; init; } = _ => null;
 
-    public NodeState State => field ??= ResolveState(new ProxyResources(Registration()) { EnvoyVersion = EnvoyVersion });
+    public NodeState State =>
+        field ??= ResolveState(new ProxyResources(Registration()) { EnvoyVersion = EnvoyVersion });
 
     public ResourceSet Resources => Assert.IsType<ResourceSet>(State.Value);
 
@@ -84,7 +86,12 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
     private NodeState ResolveState(NodeKey key) =>
         key switch
         {
-            IDerived => RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), ResolveState, new()),
+            IDerived => RenderContext.Render(
+                key,
+                new AgentSettings("dc1", AllowsByDefault: false, []),
+                ResolveState,
+                new()
+            ),
             _ when Peers(key) is { } value => new NodeState { Value = value },
             InstancesQuery query => new NodeState { Value = new Instances("a", "dc1", ListInstances(query)) },
             _ => new GivenNodes(entries).ResolveState(key),

@@ -101,7 +101,10 @@ internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
     )
     {
         var details = GrantText.FormatLines(policy).Skip(1).Select(static line => line.TrimStart());
-        return Below(policy.TemplateName, details.Concat(FormatRules(await api.PreviewAsync(policy, cancellationToken))));
+        return Below(
+            policy.TemplateName,
+            details.Concat(FormatRules(await api.PreviewAsync(policy, cancellationToken)))
+        );
     }
 
     private async Task<IEnumerable<string>> RoleAsync(AclRole role, CancellationToken cancellationToken)

@@ -32,7 +32,12 @@ internal sealed class StaticResources
 
         if (keys.Address(ProxyKeys.StatsAddress) is { } stats)
         {
-            AddListener("envoy_metrics", stats, BuildRoute(With("prefix", "/stats"), AdminCluster, admin, "/stats"), null);
+            AddListener(
+                "envoy_metrics",
+                stats,
+                BuildRoute(With("prefix", "/stats"), AdminCluster, admin, "/stats"),
+                null
+            );
         }
 
         if ((keys.Address("envoy_ready_bind_addr") ?? settings.Ready) is { } ready)

@@ -116,7 +116,8 @@ internal static partial class FirewallScripts
 
     private static string JoinWords(params string?[] words) => string.Join(' ', words.OfType<string>());
 
-    private static string JoinLines(IEnumerable<string> lines) => string.Concat(lines.Select(static line => line + "\n"));
+    private static string JoinLines(IEnumerable<string> lines) =>
+        string.Concat(lines.Select(static line => line + "\n"));
 
     [GeneratedRegex(@"^-A ((?:PREROUTING|OUTPUT) (?:.* )?-j CONSUL_(?:PROXY|DNS)_\w+)$", RegexOptions.Multiline)]
     private static partial Regex EarlierJump();

@@ -49,7 +49,9 @@ internal static class Bindings
     {
         var scope = BuildScope(identity, LowerCase);
         AclToken? token = null;
-        foreach (var rule in view.ListAclBindingRules(method.Name).Where(rule => identity.Matches(rule.Selector, out _)))
+        foreach (
+            var rule in view.ListAclBindingRules(method.Name).Where(rule => identity.Matches(rule.Selector, out _))
+        )
         {
             var name = Render(rule, scope, $"cannot compute \"{rule.BindType}\" bind name for bind target");
             AuthMethodException.ThrowIf(

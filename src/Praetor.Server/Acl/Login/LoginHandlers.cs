@@ -84,7 +84,10 @@ internal sealed partial class LoginHandlers(
         CancellationToken cancellationToken
     ) =>
         Find(request.Auth.AuthMethod).TryGet(out var method, out var error)
-            ? new OidcAuthUrlReply { AuthUrl = await RequireOidcValidator(method).BeginAsync(request.Auth, cancellationToken) }
+            ? new OidcAuthUrlReply
+            {
+                AuthUrl = await RequireOidcValidator(method).BeginAsync(request.Auth, cancellationToken),
+            }
             : error;
 
     private async ValueTask<RpcResult<AclToken>> FinishOidcAsync(

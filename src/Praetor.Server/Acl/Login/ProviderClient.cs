@@ -65,7 +65,9 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AuthMethodException($"{FormatLocation(request)}: no response within {ResponseTimeMax.TotalSeconds} s")
+            throw new AuthMethodException(
+                $"{FormatLocation(request)}: no response within {ResponseTimeMax.TotalSeconds} s"
+            )
             {
                 IsTemporary = true,
             };

@@ -57,7 +57,10 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         throw new CAException(
             new RpcError(
                 response.IsTemporaryFailure ? RpcErrorCode.NotReady : RpcErrorCode.Invalid,
-                string.Create(CultureInfo.InvariantCulture, $"{DescribeCall(call)} with status {response.Status}: {text}")
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{DescribeCall(call)} with status {response.Status}: {text}"
+                )
             )
         );
     }

@@ -59,7 +59,9 @@ internal sealed class TomlPrinter
         var quoted = new StringBuilder("\"");
         for (var at = 0; at < text.Length; at++)
         {
-            quoted.AppendBounded(text[at] == '\x7f' ? @"\u007f" : JsonPrinter.FindEscape(text[at]) ?? text.AsSpan(at, 1));
+            quoted.AppendBounded(
+                text[at] == '\x7f' ? @"\u007f" : JsonPrinter.FindEscape(text[at]) ?? text.AsSpan(at, 1)
+            );
         }
 
         return quoted.Append('"').ToString();
@@ -74,7 +76,8 @@ internal sealed class TomlPrinter
             double.NaN => "nan",
             double.PositiveInfinity => "+inf",
             double.NegativeInfinity => "-inf",
-            double number => (double.IsNegative(number) ? "-" : "") + ExactDecimal.FromDouble(Math.Abs(number)).WithPoint(),
+            double number => (double.IsNegative(number) ? "-" : "")
+                + ExactDecimal.FromDouble(Math.Abs(number)).WithPoint(),
             GoObject other => throw new TemplateException($"unsupported type: {other.Type}"),
             _ => GoFormat.ToText(value),
         };

@@ -68,7 +68,11 @@ internal static class SprigStrings
                 static (nint width, string end, string text) =>
                     OnBytes(
                         text,
-                        it => GoStrings.Join(end.Length == 0 ? "\n" : ToByteCharacters(end), Lines(it, width, cutsWords: true))
+                        it =>
+                            GoStrings.Join(
+                                end.Length == 0 ? "\n" : ToByteCharacters(end),
+                                Lines(it, width, cutsWords: true)
+                            )
                     )
             )
             .Add(

@@ -56,7 +56,9 @@ internal static partial class SprigUrls
             (
                 "hostname",
                 Unescape(
-                    host[..^ExtractPort(host).Length] is ['[', .. var address, ']'] ? address : host[..^ExtractPort(host).Length]
+                    host[..^ExtractPort(host).Length] is ['[', .. var address, ']']
+                        ? address
+                        : host[..^ExtractPort(host).Length]
                 )
             ),
             ("userinfo", NormalizeUser(parts["user"].Value)),

@@ -160,7 +160,11 @@ internal static class RegistrationFindings
     {
         var names = string.Join(
             " or ",
-            tokens.Take(NamedTokensMax).Select(static it => it.Token).OfType<AclToken>().Select(TokenPermissions.DescribeToken)
+            tokens
+                .Take(NamedTokensMax)
+                .Select(static it => it.Token)
+                .OfType<AclToken>()
+                .Select(TokenPermissions.DescribeToken)
         );
         return tokens.Count > NamedTokensMax
             ? string.Create(CultureInfo.InvariantCulture, $"{names} or {tokens.Count - NamedTokensMax} more")

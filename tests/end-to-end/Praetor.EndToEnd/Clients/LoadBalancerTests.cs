@@ -54,11 +54,7 @@ public sealed class LoadBalancerTests
     {
         using var http = new HttpClient();
         http.DefaultRequestHeaders.ConnectionClose = true;
-        await Eventually.HoldsAsync(
-            $"requests are served by {wanted}",
-            RequestAsync,
-            responses => responses == wanted
-        );
+        await Eventually.HoldsAsync($"requests are served by {wanted}", RequestAsync, responses => responses == wanted);
 
         async Task<string> RequestAsync()
         {

@@ -11,7 +11,10 @@ public sealed class AgentTokenTests(GuardedCluster cluster)
     [Fact]
     public async Task DNS_uses_its_own_token_and_otherwise_the_default_token()
     {
-        var (agent, reader) = (cluster.Client, await cluster.Server.IssueAsync("node:read:ext", "service:read:billing"));
+        var (agent, reader) = (
+            cluster.Client,
+            await cluster.Server.IssueAsync("node:read:ext", "service:read:billing")
+        );
         Assert.Equal(0, await CountResponsesAsync());
         await SetAsync(agent, "default", reader.Secret);
         Assert.Equal(4, await CountResponsesAsync());

@@ -150,7 +150,10 @@ public sealed class KnownHolesTests(GuardedCluster cluster)
         Assert.Equal(
             403,
             (
-                await cluster.Secondary.SendAsync(cluster.Invalid["local"], "DELETE /v1/config/service-defaults/billing")
+                await cluster.Secondary.SendAsync(
+                    cluster.Invalid["local"],
+                    "DELETE /v1/config/service-defaults/billing"
+                )
             ).Status
         );
     }

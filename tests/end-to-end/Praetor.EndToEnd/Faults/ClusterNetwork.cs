@@ -17,7 +17,8 @@ internal sealed class ClusterNetwork : IAsyncDisposable
 
     private ClusterNetwork() { }
 
-    public static string FormatAddress(int server) => string.Create(CultureInfo.InvariantCulture, $"10.0.0.{server + 1}");
+    public static string FormatAddress(int server) =>
+        string.Create(CultureInfo.InvariantCulture, $"10.0.0.{server + 1}");
 
     public static async Task<ClusterNetwork> CreateAsync(int servers)
     {
@@ -51,7 +52,8 @@ internal sealed class ClusterNetwork : IAsyncDisposable
         RunAsync(Wrapper(from), $"ip neighbour replace {FormatAddress(to)} lladdr {NobodysMac} dev eth0 nud permanent");
 
     /// <summary>Lets through what one server sends to another.</summary>
-    public Task HealAsync(int from, int to) => RunAsync(Wrapper(from), $"ip neighbour delete {FormatAddress(to)} dev eth0");
+    public Task HealAsync(int from, int to) =>
+        RunAsync(Wrapper(from), $"ip neighbour delete {FormatAddress(to)} dev eth0");
 
     public async ValueTask DisposeAsync()
     {

@@ -156,7 +156,9 @@ internal sealed class FaultyCluster : IAsyncDisposable
                 ["bootstrap_expect"] = Count,
                 ["bind_addr"] = ClusterNetwork.FormatAddress(server),
                 ["retry_join"] = new JsonArray([
-                    .. Enumerable.Range(0, Count).Select(other => JsonValue.Create(ClusterNetwork.FormatAddress(other))),
+                    .. Enumerable
+                        .Range(0, Count)
+                        .Select(other => JsonValue.Create(ClusterNetwork.FormatAddress(other))),
                 ]),
                 ["retry_interval"] = "1s",
                 ["autopilot"] = new JsonObject { ["server_stabilization_time"] = "100ms" },

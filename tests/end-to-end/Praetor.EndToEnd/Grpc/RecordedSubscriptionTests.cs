@@ -121,7 +121,10 @@ public sealed partial class RecordedSubscriptionTests
         await using var agent = new AgentProcess();
         await agent.StartAsync();
         await DoAsync(agent, ChangesUpToRow2);
-        await DoAsync(agent, SelectCatalogWrites([.. Recorded[27].Before, .. Recorded[27].During, .. Recorded[29].During]));
+        await DoAsync(
+            agent,
+            SelectCatalogWrites([.. Recorded[27].Before, .. Recorded[27].During, .. Recorded[29].During])
+        );
 
         await using var restored = new GoSubscription(agent.ServerPort, Recorded[61].Request);
         await ExpectAsync(restored, row: 61, () => SaveAndRestoreAsync(agent));

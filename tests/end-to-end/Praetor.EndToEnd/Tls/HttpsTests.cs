@@ -35,7 +35,10 @@ public sealed class HttpsTests
             StringComparison.Ordinal
         );
         Assert.NotEqual(0, await RunForExitCodeAsync("curl", [.. trust, url]));
-        Assert.NotEqual(0, await RunForExitCodeAsync("openssl", "s_client", "-tls1_1", "-connect", $"127.0.0.1:{port}"));
+        Assert.NotEqual(
+            0,
+            await RunForExitCodeAsync("openssl", "s_client", "-tls1_1", "-connect", $"127.0.0.1:{port}")
+        );
     }
 
     [Fact]
@@ -98,7 +101,10 @@ public sealed class HttpsTests
             Assert.Contains("alpha", members, StringComparison.Ordinal);
             Assert.Equal(
                 1,
-                await RunForExitCodeAsync(Repository.Binary, [.. requested, trust, "-tls-server-name=server.dc2.consul"])
+                await RunForExitCodeAsync(
+                    Repository.Binary,
+                    [.. requested, trust, "-tls-server-name=server.dc2.consul"]
+                )
             );
         }
 

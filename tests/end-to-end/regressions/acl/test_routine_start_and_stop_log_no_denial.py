@@ -6,9 +6,9 @@ Expected: the agent logs no warning about ACLs, because the operator has nothing
 import contextlib
 import re
 
-from regressions.status.findings import MACHINE_CONFIG, start_single_server
 from harness.machines import Machine
 from harness.waiting import wait_until
+from regressions.status.findings import MACHINE_CONFIG, start_single_server
 
 
 def test_routine_start_and_stop_log_no_denial():

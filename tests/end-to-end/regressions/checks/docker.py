@@ -2,10 +2,10 @@
 
 import struct
 
-from regressions.checks.results import run_checks
 from harness.agents import Agent
 from harness.hosts import get_address
 from harness.web import serve_http
+from regressions.checks.results import run_checks
 
 RAW = b"Content-Type: application/vnd.docker.raw-stream\r\n"
 

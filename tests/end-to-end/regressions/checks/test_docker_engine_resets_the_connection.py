@@ -14,8 +14,8 @@ import termios
 
 import pytest
 
-from regressions.checks.docker import encode_output, hijack, run_docker_checks, start_docker_agent
 from harness.waiting import wait_until
+from regressions.checks.docker import encode_output, hijack, run_docker_checks, start_docker_agent
 
 
 def send_and_reset(request):

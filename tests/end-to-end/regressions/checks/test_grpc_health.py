@@ -16,7 +16,6 @@ https://github.com/hashicorp/nomad/pull/4251
 import ssl
 import struct
 
-from regressions.checks.results import run_checks
 from harness.agents import Agent
 from harness.hosts import get_address
 from harness.http2 import (
@@ -37,6 +36,7 @@ from harness.pki import CA_EXTENSIONS, issue_certificate
 from harness.protobuf import encode_field
 from harness.waiting import wait_until
 from harness.web import serve_http
+from regressions.checks.results import run_checks
 
 
 def test_grpc_health():

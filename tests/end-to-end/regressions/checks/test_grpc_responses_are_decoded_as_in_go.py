@@ -10,11 +10,11 @@ https://github.com/protobuf-net/protobuf-net.Grpc/issues/16
 
 import pytest
 
-from regressions.checks.results import run_checks
 from harness.agents import Agent
 from harness.hosts import get_address
 from harness.http2 import OK_TRAILERS, SERVING, encode_data, encode_headers, encode_message, encode_reply, serve_grpc
 from harness.protobuf import encode_field
+from regressions.checks.results import run_checks
 
 HOST = get_address(1)
 RESPONSES = {

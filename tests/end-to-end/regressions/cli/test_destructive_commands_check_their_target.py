@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from regressions.status.findings import MACHINE_CONFIG, start_single_server
 from harness.machines import Machine
 from harness.waiting import wait_until
+from regressions.status.findings import MACHINE_CONFIG, start_single_server
 
 
 @pytest.mark.full(reason="it sets up two hosts")

@@ -13,13 +13,13 @@ from pathlib import Path
 
 import pytest
 
-from regressions.host.handovers import start_replaceable_proxy
 from harness.agents import Agent
 from harness.files import get_binary, make_directory, write_file
 from harness.mesh import GRPC_PORT
 from harness.processes import Process
 from harness.waiting import wait_until
 from harness.web import serve_http
+from regressions.host.handovers import start_replaceable_proxy
 
 # Like some daemons, this parent ignores and blocks signals. It also has systemd's soft limit of open files.
 PARENT = [

@@ -5,10 +5,10 @@ import socket
 
 import pytest
 
-from regressions.host.handovers import start_replaceable_proxy
 from harness.agents import Agent
 from harness.mesh import GRPC_PORT
 from harness.waiting import happens_within, wait_until
+from regressions.host.handovers import start_replaceable_proxy
 
 
 @pytest.mark.full(reason="it waits for a process that must not start")

@@ -11,12 +11,12 @@ import h2.errors
 import h2.events
 import pytest
 
-from regressions.host.http_clients import ADDRESS, CLIENTS, HTTPS_CLIENTS, start_check, start_webhook
 from harness.agents import Agent
 from harness.hosts import run_ip
 from harness.pki import CA_EXTENSIONS, issue_certificate
 from harness.waiting import happens_within, run_in_background, wait_until
 from harness.web import ThreadedServer, serve_http
+from regressions.host.http_clients import ADDRESS, CLIENTS, HTTPS_CLIENTS, start_check, start_webhook
 
 CHECKS = {"check", "external-check"}
 API_CLIENTS = {"cli", "template-consul", "template-vault", "template-nomad", "registrator-consul", "envoy-admin"}

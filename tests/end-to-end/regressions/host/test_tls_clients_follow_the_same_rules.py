@@ -18,12 +18,12 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from regressions.host.http_clients import HTTPS_CLIENTS, start_agent, start_called_proxy, start_command
 from harness import msgpack
 from harness.files import encode, make_directory
 from harness.mesh import register_sidecar, write_config_entry
 from harness.pki import CA_EXTENSIONS, build_tls_files, issue_certificate
 from harness.waiting import WAIT_SECONDS, run_in_background, wait_until
+from regressions.host.http_clients import HTTPS_CLIENTS, start_agent, start_called_proxy, start_command
 
 ADDRESS = "192.0.2.1"
 OLD_SUITES = ("ECDHE-RSA-AES128-SHA", "ECDHE-RSA-CHACHA20-POLY1305", "AES128-GCM-SHA256", "AES256-SHA")

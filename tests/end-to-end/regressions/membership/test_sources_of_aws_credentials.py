@@ -8,8 +8,8 @@ https://github.com/aws/aws-sdk-net/issues/1029
 https://github.com/aws/aws-sdk-go/issues/1226
 """
 
-from regressions.membership.aws import ROLE, URL, FakeAws, build_profile
 from harness.hosts import get_address
+from regressions.membership.aws import ROLE, URL, FakeAws, build_profile
 
 
 def test_sources_of_aws_credentials():

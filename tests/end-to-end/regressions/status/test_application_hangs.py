@@ -7,10 +7,10 @@ import contextlib
 import socket
 import time
 
-from regressions.status.findings import read_findings, start_single_server, wait_for_status
 from harness.mesh import register_sidecar, start_proxy
 from harness.waiting import run_in_background, wait_until
 from harness.web import serve_http
+from regressions.status.findings import read_findings, start_single_server, wait_for_status
 
 
 def keep_calling():

@@ -5,8 +5,8 @@ Expected: `status` has the error after the first attempt, and no longer after a 
 
 import os
 
-from regressions.status.findings import start_single_server, wait_for_status, wait_until_cleared
 from harness.files import make_directory, write_file
+from regressions.status.findings import start_single_server, wait_for_status, wait_until_cleared
 
 
 def test_backup_fails():

@@ -5,6 +5,9 @@ Expected: `status` on the server names the CA, its error and the time that is le
 
 import pytest
 
+from harness.acl import READ_ALL, build_token_header
+from harness.machines import Machine
+from harness.waiting import wait_until
 from regressions.status.findings import (
     MACHINE_CONFIG,
     read_findings,
@@ -12,9 +15,6 @@ from regressions.status.findings import (
     wait_for_status,
     wait_until_cleared,
 )
-from harness.acl import READ_ALL, build_token_header
-from harness.machines import Machine
-from harness.waiting import wait_until
 
 
 @pytest.mark.full(reason="a rate limit is reported after 45 seconds, and the agent retries after a random pause")

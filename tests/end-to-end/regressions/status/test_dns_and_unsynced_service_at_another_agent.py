@@ -7,10 +7,10 @@ import time
 
 import pytest
 
-from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 from harness.acl import READ_ALL, build_token_header
 from harness.dns import parse_status
 from harness.waiting import wait_until
+from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 
 
 @pytest.mark.full(reason="five agents, and a new server becomes a voter only after ten seconds")

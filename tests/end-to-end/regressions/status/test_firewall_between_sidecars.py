@@ -12,13 +12,13 @@ import time
 
 import pytest
 
-from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 from harness.acl import READ_ALL, build_token_header
 from harness.agents import CONNECTION_ERRORS
 from harness.faults import drop_packets, heal_network
 from harness.mesh import start_proxy
 from harness.waiting import run_in_background, wait_until
 from harness.web import serve_http
+from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 
 
 def call():

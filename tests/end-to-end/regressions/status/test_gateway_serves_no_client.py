@@ -10,11 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from regressions.status.findings import start_single_server, wait_for_status, wait_until_cleared
 from harness.acl import build_token_header
 from harness.mesh import start_proxy
 from harness.pki import issue_certificate
 from harness.waiting import wait_until
+from regressions.status.findings import start_single_server, wait_for_status, wait_until_cleared
 
 
 @pytest.mark.full(reason="a gateway has 20 seconds to connect")

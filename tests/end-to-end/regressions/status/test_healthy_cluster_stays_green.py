@@ -6,8 +6,8 @@ test requires green again after each restart.
 
 import pytest
 
-from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 from harness.waiting import wait_until
+from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 
 
 @pytest.mark.full(reason="it restarts five agents one after another")

@@ -5,9 +5,9 @@ Expected: `status` names what was lost and when, until it is back or an operator
 
 import pytest
 
-from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 from harness.acl import build_token_header
 from harness.waiting import wait_until
+from regressions.status.findings import read_findings, start_healthy_cluster, wait_for_status, wait_until_green
 
 
 @pytest.mark.full(reason="it waits for gossip and autopilot to remove a dead server")

@@ -6,6 +6,8 @@ is a warning, unless the node was revoked.
 
 import pytest
 
+from harness.machines import Machine
+from harness.waiting import WAIT_SECONDS, wait_until
 from regressions.status.findings import (
     MACHINE_CONFIG,
     read_findings,
@@ -13,8 +15,6 @@ from regressions.status.findings import (
     wait_for_status,
     wait_until_cleared,
 )
-from harness.machines import Machine
-from harness.waiting import WAIT_SECONDS, wait_until
 
 
 @pytest.mark.full(reason="a client agent leaves twice, and stays away for a minute")

@@ -5,11 +5,11 @@ Expected: `status` and `troubleshoot call` report the failing calls, and name th
 
 import pytest
 
-from regressions.status.calls import keep_calling, set_intention, wait_for_verdict
-from regressions.status.findings import read_findings, start_single_server
 from harness.mesh import register_sidecar, start_proxy, write_config_entry
 from harness.waiting import wait_until
 from harness.web import serve_http
+from regressions.status.calls import keep_calling, set_intention, wait_for_verdict
+from regressions.status.findings import read_findings, start_single_server
 
 
 @pytest.mark.full(reason="three proxies, which report their traffic every five seconds")

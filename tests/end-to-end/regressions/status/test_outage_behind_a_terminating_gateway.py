@@ -6,11 +6,11 @@ Expected: `status` and `troubleshoot call` report both outages.
 
 import pytest
 
-from regressions.status.calls import keep_calling, set_intention, start_terminating_gateway, wait_for_verdict
-from regressions.status.findings import start_single_server, wait_for_status
 from harness.faults import drop_packets
 from harness.mesh import register_sidecar, start_proxy
 from harness.web import serve_http
+from regressions.status.calls import keep_calling, set_intention, start_terminating_gateway, wait_for_verdict
+from regressions.status.findings import start_single_server, wait_for_status
 
 
 @pytest.mark.full(reason="two proxies, which report their traffic every five seconds")

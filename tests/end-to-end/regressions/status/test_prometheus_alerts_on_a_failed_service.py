@@ -8,9 +8,9 @@ import json
 
 import pytest
 
+from harness.files import REPOSITORY
 from regressions.status.findings import start_healthy_cluster
 from regressions.status.prometheus import Prometheus
-from harness.files import REPOSITORY
 
 
 @pytest.mark.full(reason="the rule waits for a minute")

@@ -11,14 +11,14 @@ import time
 
 import pytest
 
-from regressions.status.calls import call, keep_calling, set_intention, start_gateway, start_terminating_gateway
-from regressions.status.findings import start_healthy_cluster
-from regressions.status.prometheus import Prometheus
 from harness.faults import drop_packets
 from harness.files import get_binary
 from harness.mesh import register_sidecar, start_proxy, write_config_entry
 from harness.waiting import run_in_background, wait_until
 from harness.web import serve_http
+from regressions.status.calls import call, keep_calling, set_intention, start_gateway, start_terminating_gateway
+from regressions.status.findings import start_healthy_cluster
+from regressions.status.prometheus import Prometheus
 
 # The application of each service listens on its port. The external services are behind a terminating gateway.
 SIDECAR_PORTS = {"steady": 8001, "crashing": 8002, "frozen": 8003}

@@ -10,11 +10,11 @@ import ssl
 
 import pytest
 
-from regressions.status.calls import call, set_intention, start_gateway
-from regressions.status.findings import start_single_server
 from harness.mesh import register_sidecar, start_proxy, write_config_entry
 from harness.waiting import wait_for_value, wait_until
 from harness.web import serve_http
+from regressions.status.calls import call, set_intention, start_gateway
+from regressions.status.findings import start_single_server
 
 
 @pytest.mark.full(reason="four proxies, which report their traffic every five seconds")

@@ -9,9 +9,9 @@ import subprocess
 
 import pytest
 
-from regressions.status.findings import start_healthy_cluster, wait_for_status, wait_until_green
 from harness.mesh import start_proxy
 from harness.waiting import run_in_background, wait_until
+from regressions.status.findings import start_healthy_cluster, wait_for_status, wait_until_green
 
 
 @pytest.mark.full(reason="four agents, and both findings wait for a retry")

@@ -8,8 +8,8 @@ https://github.com/open-telemetry/opentelemetry-dotnet/pull/2188
 
 import pytest
 
-from regressions.telemetry.traces import Collector, send_traced_request, start_traced_agent
 from harness.waiting import wait_until
+from regressions.telemetry.traces import Collector, send_traced_request, start_traced_agent
 
 
 @pytest.mark.full(reason="it waits for the exporter's interval")

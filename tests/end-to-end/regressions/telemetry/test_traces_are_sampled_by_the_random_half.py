@@ -6,8 +6,8 @@ Expected: a ratio sampler decides by the right half, and a variable for retries 
 
 import pytest
 
-from regressions.telemetry.traces import Collector, send_traced_request, start_traced_agent
 from harness.waiting import wait_until
+from regressions.telemetry.traces import Collector, send_traced_request, start_traced_agent
 
 
 @pytest.mark.full(reason="it waits for the exporter's interval")

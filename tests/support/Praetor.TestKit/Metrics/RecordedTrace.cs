@@ -33,7 +33,8 @@ public sealed class RecordedTrace : IDisposable
     /// The spans that have ended, each with the names of those around it: <c>outer/inner</c>. In the order of their
     /// ends.
     /// </summary>
-    public IReadOnlyList<string> Paths => [.. _ended.Where(span => span.TraceId == _request.TraceId).Select(FormatPath)];
+    public IReadOnlyList<string> Paths =>
+        [.. _ended.Where(span => span.TraceId == _request.TraceId).Select(FormatPath)];
 
     public void Dispose()
     {

@@ -63,7 +63,11 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
             (_, ["auth", "token", var verb]) => HandleToken(token, verb),
             ("POST", ["sys", "mounts", var name]) => Done(_mounts.TryAdd(name, new Mount())),
             ("DELETE", ["sys", "mounts", var name]) => Done(_mounts.Remove(name)),
-            (_, [var name, .. var route]) when _mounts.TryGetValue(name, out var mount) => HandleMount(mount, route, body),
+            (_, [var name, .. var route]) when _mounts.TryGetValue(name, out var mount) => HandleMount(
+                mount,
+                route,
+                body
+            ),
             _ => new WebReply(404, []),
         };
     }

@@ -367,7 +367,8 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
     private sealed record Call(QueryOptions Request)
     {
-        public TaskCompletionSource<object> Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<object> Completion { get; } =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public void Respond(object response) => Completion.SetResult(response);
     }

@@ -23,10 +23,16 @@ public sealed class AliasChecksTests
     public void An_alias_is_as_bad_as_the_worst_check_of_the_service_or_the_node()
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ComputeResult(view, "alias", AliasOfWeb));
+        Assert.Equal(
+            new ProbeResult(HealthStatus.Passing, "No checks found."),
+            ComputeResult(view, "alias", AliasOfWeb)
+        );
 
         view = With(view, "web-check", "web", HealthStatus.Passing);
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), ComputeResult(view, "alias", AliasOfWeb));
+        Assert.Equal(
+            new ProbeResult(HealthStatus.Passing, "All checks passing."),
+            ComputeResult(view, "alias", AliasOfWeb)
+        );
 
         view = With(view, "other-check", "other", HealthStatus.Critical);
         view = With(view, "node-check", "", HealthStatus.Warning);
@@ -44,7 +50,10 @@ public sealed class AliasChecksTests
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
         view = WithResult(WithAlias(view, "alias", "", "web"), "alias", HealthStatus.Critical, "");
-        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ComputeResult(view, "alias", AliasOfWeb));
+        Assert.Equal(
+            new ProbeResult(HealthStatus.Passing, "No checks found."),
+            ComputeResult(view, "alias", AliasOfWeb)
+        );
     }
 
     [Theory]

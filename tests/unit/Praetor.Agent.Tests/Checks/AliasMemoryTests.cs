@@ -19,7 +19,9 @@ public sealed class AliasMemoryTests
 
         Assert.Equal(
             "down",
-            AliasHealth.ComputeResult(new NodeHealth([check], new SortedSet<string>(StringComparer.Ordinal)), new()).Output
+            AliasHealth
+                .ComputeResult(new NodeHealth([check], new SortedSet<string>(StringComparer.Ordinal)), new())
+                .Output
         );
     }
 

@@ -238,7 +238,10 @@ public sealed class ClusterFindingsTests
             static (it, place) => it with { ClockOffset = GoDuration.FromSeconds(place == 0 ? 0 : 90) }
         );
 
-        Assert.Equal("The clock of s0 is 90 s behind the others", Assert.Single(ClusterFindings.Examine(status)).Problem);
+        Assert.Equal(
+            "The clock of s0 is 90 s behind the others",
+            Assert.Single(ClusterFindings.Examine(status)).Problem
+        );
     }
 
     [Theory]

@@ -27,6 +27,8 @@ public sealed class ClusterVersionFindingsTests
     public void Outdated_server_and_version_hold_are_reported() =>
         Assert.Equal(
             ["server-too-old", "version-held"],
-            ClusterVersionFindings.Examine(new() { Held = true, Conflicts = ["s1"] }, Clients).Select(static it => it.Kind)
+            ClusterVersionFindings
+                .Examine(new() { Held = true, Conflicts = ["s1"] }, Clients)
+                .Select(static it => it.Kind)
         );
 }

@@ -15,7 +15,10 @@ public sealed class AdmissionTests
         Assert.Null(Lan.Validate([Members.Create("a", Members.Agent("id-a"))]));
         Assert.Equal(
             "Member 'b' part of wrong datacenter 'dc2'",
-            Lan.Validate([Members.Create("a", Members.Agent("id-a")), Members.Create("b", Members.Agent("id-b", "dc2"))])
+            Lan.Validate([
+                Members.Create("a", Members.Agent("id-a")),
+                Members.Create("b", Members.Agent("id-b", "dc2")),
+            ])
         );
         Assert.False(Lan.Admits(Members.Create("b", Members.Agent("id-b", ""))));
     }

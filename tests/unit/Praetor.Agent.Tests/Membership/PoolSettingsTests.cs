@@ -111,7 +111,11 @@ public sealed class PoolSettingsTests
     [Fact]
     public void Allowed_networks_are_configured_separately_for_each_pool()
     {
-        var (lan, wan) = BuildOptions("", "-serf-lan-allowed-cidrs=10.0.0.0/8", "-serf-wan-allowed-cidrs=192.168.0.0/16");
+        var (lan, wan) = BuildOptions(
+            "",
+            "-serf-lan-allowed-cidrs=10.0.0.0/8",
+            "-serf-wan-allowed-cidrs=192.168.0.0/16"
+        );
 
         Assert.Equal("10.0.0.0/8", $"{Assert.Single(lan.AllowedNetworks)}");
         Assert.Equal("192.168.0.0/16", $"{Assert.Single(wan.AllowedNetworks)}");

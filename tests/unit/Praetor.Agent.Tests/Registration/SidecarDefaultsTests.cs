@@ -62,7 +62,11 @@ public sealed class SidecarDefaultsTests
             EnableTagOverride = true,
         };
 
-        var sidecar = Sidecars.BuildDefinition(owner, new() { Tags = [], Meta = new SortedList<string, string>() }, 21000);
+        var sidecar = Sidecars.BuildDefinition(
+            owner,
+            new() { Tags = [], Meta = new SortedList<string, string>() },
+            21000
+        );
 
         Assert.Equal((owner.Tags, owner.Meta), (sidecar.Tags, sidecar.Meta));
         Assert.False(Sidecars.BuildDefinition(owner, new(), 21000).EnableTagOverride);

@@ -74,7 +74,10 @@ public sealed class FeatureCheckTests : IServerLink
         new(
             this,
             () =>
-                [Members.Create("new", Tags("consul", Release.BuildTag)), Members.Create("old", Tags(role, "1.16.4:"), status)]
+                [
+                    Members.Create("new", Tags("consul", Release.BuildTag)),
+                    Members.Create("old", Tags(role, "1.16.4:"), status),
+                ]
         );
 
     private static SortedList<string, string> Tags(string role, string build) =>

@@ -15,7 +15,10 @@ public sealed class OverviewCommandTests
     [InlineData("""{"Severity":"critical"},{"Severity":"warning"}""", 3)]
     public async Task Exit_code_of_status_is_that_of_the_worst_finding(string findings, int exit)
     {
-        var run = await CliRun.RunAsync(["status"], [Respond("/v1/praetor/status", $$"""{"Findings":[{{findings}}]}""")]);
+        var run = await CliRun.RunAsync(
+            ["status"],
+            [Respond("/v1/praetor/status", $$"""{"Findings":[{{findings}}]}""")]
+        );
 
         Assert.Equal(exit, run.Exit);
     }

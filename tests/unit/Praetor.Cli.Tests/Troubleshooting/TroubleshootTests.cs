@@ -77,7 +77,10 @@ public sealed class TroubleshootTests
     )]
     public async Task Missing_or_expired_certificate_fails(string certificates, string expected)
     {
-        var (dump, clusters) = (ReadResponse("upstream-http", "config_dump"), ReadResponse("upstream-http", "clusters"));
+        var (dump, clusters) = (
+            ReadResponse("upstream-http", "config_dump"),
+            ReadResponse("upstream-http", "clusters")
+        );
 
         var run = await CheckAsync("-upstream-envoy-id=api", dump, clusters, certificates);
 

@@ -275,7 +275,9 @@ public sealed class RaftNodeFaultTests
     public void Server_with_the_wrong_ID_is_rejected_and_the_error_names_the_stored_ID()
     {
         var world = new SimWorld(1);
-        var raftPeers = new ServerConfiguration([new RaftServer(new ServerId("before"), "127.0.0.1:8300", Suffrage.Voter)]);
+        var raftPeers = new ServerConfiguration([
+            new RaftServer(new ServerId("before"), "127.0.0.1:8300", Suffrage.Voter),
+        ]);
         var failure = Assert.Throws<StorageException>(() =>
             world.Run(
                 async () =>

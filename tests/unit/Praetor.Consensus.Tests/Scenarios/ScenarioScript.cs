@@ -46,7 +46,7 @@ internal sealed class ScenarioScript
     {
         switch (words)
         {
-            case ["raftPeers", .. var names]:
+            case ["group", .. var names]:
                 Found([.. string.Join(' ', names).Split(' ')]);
                 break;
             case ["timeout", var name]:

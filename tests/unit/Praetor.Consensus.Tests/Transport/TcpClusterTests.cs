@@ -125,7 +125,10 @@ public sealed class TcpClusterTests
             ClusterChangeStatus.NotLeader,
             await leader.Node.RemoveServerAsync(fourth.Server.Id, CancellationToken.None)
         );
-        Assert.Equal(ClusterChangeStatus.Done, await fourth.Node.RemoveServerAsync(leader.Server.Id, CancellationToken.None));
+        Assert.Equal(
+            ClusterChangeStatus.Done,
+            await fourth.Node.RemoveServerAsync(leader.Server.Id, CancellationToken.None)
+        );
         Assert.Equal(3, fourth.Node.View.Configuration.VoterCount);
         Assert.True((await fourth.Node.ReadIndexAsync(CancellationToken.None)).IsConfirmed);
     }
@@ -182,7 +185,10 @@ internal sealed class TcpCluster(IReadOnlyList<TcpMember> members) : IAsyncDispo
         var configuration = new ServerConfiguration([.. members.Select(member => member.Server)]);
         foreach (var member in members)
         {
-            Assert.Equal(ClusterChangeStatus.Done, await member.Node.BootstrapAsync(configuration, CancellationToken.None));
+            Assert.Equal(
+                ClusterChangeStatus.Done,
+                await member.Node.BootstrapAsync(configuration, CancellationToken.None)
+            );
         }
 
         return new TcpCluster(members);

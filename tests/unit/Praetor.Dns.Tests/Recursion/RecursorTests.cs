@@ -51,14 +51,7 @@ public sealed class RecursorTests
         var closed = new IPEndPoint(IPAddress.Loopback, 1);
         var query = Client.Query("www.example.org", RecordType.A);
 
-        var response = await AskAsync(
-            query,
-            Transport.Udp,
-            rejecting.Address,
-            silent.Address,
-            closed,
-            knowing.Address
-        );
+        var response = await AskAsync(query, Transport.Udp, rejecting.Address, silent.Address, closed, knowing.Address);
 
         Assert.Equal(Reply.Empty(query, ResponseCode.NameError), response);
         Assert.Equal((1, 1), (rejecting.Questions.Count, silent.Questions.Count));

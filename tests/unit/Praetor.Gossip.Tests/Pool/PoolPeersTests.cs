@@ -202,7 +202,11 @@ public sealed class PoolPeersTests
                 var options = new PoolOptions
                 {
                     Pool = "lan",
-                    Member = new SerfOptions { Name = "a", Address = GossipAddress.FromEndPoint(transport.LocalAddress) },
+                    Member = new SerfOptions
+                    {
+                        Name = "a",
+                        Address = GossipAddress.FromEndPoint(transport.LocalAddress),
+                    },
                 };
                 var seams = new PoolSeams
                 {

@@ -80,7 +80,8 @@ public sealed class TunnelTests
         });
 
     [Fact]
-    public void Frame_consists_of_a_length_and_a_packet() => Assert.Equal([0, 0, 0, 2, 7, 8], PacketFrames.Encode([7, 8]));
+    public void Frame_consists_of_a_length_and_a_packet() =>
+        Assert.Equal([0, 0, 0, 2, 7, 8], PacketFrames.Encode([7, 8]));
 
     [Theory]
     [InlineData("00010000")]

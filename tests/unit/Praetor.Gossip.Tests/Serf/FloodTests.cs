@@ -92,14 +92,22 @@ public sealed class FloodTests
 
     private static void Hear(GossipMember member, SerfMessage message) =>
         member.Step(
-            new SwimInput.PacketReceived(GossipMember.ComputeAddress(2), [new SwimMessage.User(SerfCodec.Encode(message))])
+            new SwimInput.PacketReceived(
+                GossipMember.ComputeAddress(2),
+                [new SwimMessage.User(SerfCodec.Encode(message))]
+            )
         );
 
     private static void Come(GossipMember member, string name, int number) =>
         member.Step(
             new SwimInput.PacketReceived(
                 GossipMember.ComputeAddress(2),
-                [new SwimMessage.Alive(1, name, GossipMember.ComputeAddress(number)) { Versions = ProtocolVersions.Serf }]
+                [
+                    new SwimMessage.Alive(1, name, GossipMember.ComputeAddress(number))
+                    {
+                        Versions = ProtocolVersions.Serf,
+                    },
+                ]
             )
         );
 }

@@ -23,7 +23,10 @@ public sealed class SerfCodecTests
         {
             var message = SerfReader.Decode(bytes);
             seen.Add((SerfKind)bytes[0]);
-            Assert.Equal(Canonical.Format(bytes.AsSpan(1), 1), Canonical.Format(SerfCodec.Encode(message).AsSpan(1), 1));
+            Assert.Equal(
+                Canonical.Format(bytes.AsSpan(1), 1),
+                Canonical.Format(SerfCodec.Encode(message).AsSpan(1), 1)
+            );
             Assert.Equal(bytes[0], SerfCodec.Encode(message)[0]);
         }
 

@@ -109,7 +109,10 @@ public sealed class FaultTests
             network.GetSide = static _ => 0;
             network.Run(TimeSpan.FromMinutes(3));
 
-            Assert.All(network.Members, member => Assert.Equal(6, member.Core.Members.CountByStatus(MemberStatus.Alive)));
+            Assert.All(
+                network.Members,
+                member => Assert.Equal(6, member.Core.Members.CountByStatus(MemberStatus.Alive))
+            );
         }
 
         // Gossip is probabilistic, so a member can still miss a refutation. With dead messages, 104 seeds failed.

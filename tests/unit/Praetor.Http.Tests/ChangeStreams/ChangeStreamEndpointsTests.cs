@@ -84,7 +84,10 @@ public sealed class ChangeStreamEndpointsTests
             """,
             await agent.Client.GetStringAsync("/v1/praetor/watch?prefix=&cursor=1-e-f&pretty")
         );
-        Assert.Equal([5UL, 7, 7, 10, 11], agent.Requests.OfType<ChangeStreamRequest>().Select(static it => it.Cursor!.Index));
+        Assert.Equal(
+            [5UL, 7, 7, 10, 11],
+            agent.Requests.OfType<ChangeStreamRequest>().Select(static it => it.Cursor!.Index)
+        );
     }
 
     [Theory]

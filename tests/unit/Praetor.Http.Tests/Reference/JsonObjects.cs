@@ -31,7 +31,8 @@ internal static partial class JsonObjects
     public static IReadOnlyList<string> All { get; } =
         UsedBy(Operation.All.SelectMany(static it => it.Types).Concat(ConfigEntryKinds.All.Select(GetKindTypeName)));
 
-    public static string GetKindTypeName(string kind) => ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0].Name;
+    public static string GetKindTypeName(string kind) =>
+        ConfigEntryKinds.Get(kind).GetType().GenericTypeArguments[0].Name;
 
     public static bool IsObject(string word) => char.IsUpper(word[0]);
 

@@ -135,7 +135,9 @@ internal static class OpenApiFile
             {
                 ["propertyName"] = "Kind",
                 ["mapping"] = Map(
-                    ConfigEntryKinds.All.Select(static kind => (kind, (JsonNode)(Schemas + JsonObjects.GetKindTypeName(kind))))
+                    ConfigEntryKinds.All.Select(static kind =>
+                        (kind, (JsonNode)(Schemas + JsonObjects.GetKindTypeName(kind)))
+                    )
                 ),
             },
         };

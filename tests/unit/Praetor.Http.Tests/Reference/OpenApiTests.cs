@@ -28,7 +28,10 @@ public sealed class OpenApiTests
     public void Recorded_responses_match_their_schemas()
     {
         var responses = (
-            from file in Directory.GetFiles(RepositoryFiles.GetPath("tests/recordings/golden/recordings-1.16"), "*.json")
+            from file in Directory.GetFiles(
+                RepositoryFiles.GetPath("tests/recordings/golden/recordings-1.16"),
+                "*.json"
+            )
             from step in JsonNode.Parse(File.ReadAllText(file))?["steps"]?.AsArray() ?? []
             let method = $"{step["request"]?["method"]}"
             let target = $"{step["request"]?["target"]}"

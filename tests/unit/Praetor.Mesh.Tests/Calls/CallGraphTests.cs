@@ -44,7 +44,8 @@ public sealed class CallGraphTests
             ],
         };
 
-        var services = new CallGraph([], allowsByDefault: true, static _ => true).Build(proxies, "dc1", []).Services ?? [];
+        var services =
+            new CallGraph([], allowsByDefault: true, static _ => true).Build(proxies, "dc1", []).Services ?? [];
 
         Assert.Equal(
             [("db", "", 0), ("edge", ServiceKinds.ApiGateway, 1), ("egress", ServiceKinds.TerminatingGateway, 0)],

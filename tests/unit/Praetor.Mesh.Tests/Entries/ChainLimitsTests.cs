@@ -178,7 +178,10 @@ public sealed class ChainLimitsTests
         var other = Entry("service-defaults", "db");
 
         Assert.Null(
-            EntryChecks.ValidateWrite(BuildSet([Entry("service-resolver", "b", "'Subsets':{'v':{}}"), .. entries]), other)
+            EntryChecks.ValidateWrite(
+                BuildSet([Entry("service-resolver", "b", "'Subsets':{'v':{}}"), .. entries]),
+                other
+            )
         );
         Assert.Contains(
             "does not have a subset",

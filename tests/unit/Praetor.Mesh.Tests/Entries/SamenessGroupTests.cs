@@ -129,7 +129,10 @@ public sealed class SamenessGroupTests
     [Fact]
     public void Intention_for_a_member_wins_over_its_group_and_a_denying_group_wins_over_an_allowing_group()
     {
-        var groups = BuildSet(Group("g", LocalEastWest), Group("h", "'IncludeLocal':true,'Members':[{'Peer':'north'}]"));
+        var groups = BuildSet(
+            Group("g", LocalEastWest),
+            Group("h", "'IncludeLocal':true,'Members':[{'Peer':'north'}]")
+        );
         var entry = Entry(
                 "service-intentions",
                 "db",

@@ -118,7 +118,9 @@ public sealed class FindingsTests
             FailedRate = 100,
         };
 
-        var findings = MeshFindings.FindMissingRoutes([routed, unrouted], now).Concat(MeshFindings.CheckCalls([unrouted]));
+        var findings = MeshFindings
+            .FindMissingRoutes([routed, unrouted], now)
+            .Concat(MeshFindings.CheckCalls([unrouted]));
 
         Assert.Equal(found, string.Concat(findings.Select(static it => $"{it.Severity} {it.Kind} {it.Service}")));
     }

@@ -111,5 +111,10 @@ public sealed class IdentityFileTests
         DecoderFuzz.RunTexts([Key.Text], static text => RecoveryKey.Parse(text) is not null);
 
     private static byte[] Seal(ClusterIdentity identity) =>
-        IdentityFile.Seal(identity, RecoveryKey.DerivePublicKey(Key.PrivateKey), Hash, new SeededEntropy(new Random(1)));
+        IdentityFile.Seal(
+            identity,
+            RecoveryKey.DerivePublicKey(Key.PrivateKey),
+            Hash,
+            new SeededEntropy(new Random(1))
+        );
 }

@@ -128,7 +128,8 @@ public sealed class ClusterFeaturesTests
             : [];
 
     /// <summary>Unwraps lists, maps, nullable values and stored records.</summary>
-    private static Type GetElementType(Type type) => type.IsGenericType ? GetElementType(type.GenericTypeArguments[^1]) : type;
+    private static Type GetElementType(Type type) =>
+        type.IsGenericType ? GetElementType(type.GenericTypeArguments[^1]) : type;
 
     private static object New(Type type, params object[] arguments)
     {

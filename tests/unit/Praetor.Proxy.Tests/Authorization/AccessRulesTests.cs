@@ -147,7 +147,10 @@ public sealed class AccessRulesTests
             0 => new() { Any = true },
             1 => new() { UrlPath = new() { Path = new() { Exact = Names[random.Next(3)] } } },
             2 => new() { NotRule = GeneratePermission(random, depth - 1) },
-            3 => new() { AndRules = new() { Rules = { Several(() => GeneratePermission(random, depth - 1), random) } } },
+            3 => new()
+            {
+                AndRules = new() { Rules = { Several(() => GeneratePermission(random, depth - 1), random) } },
+            },
             _ => new() { OrRules = new() { Rules = { Several(() => GeneratePermission(random, depth - 1), random) } } },
         };
 

@@ -20,7 +20,11 @@ public sealed class UpstreamClusterTests
         for (var trial = 0; trial < 200; trial++)
         {
             var weights = Enumerable.Range(0, random.Next(1, 7)).Select(_ => random.Next(1, 20)).ToList();
-            var cluster = BuildCluster("api", "", [.. weights.Select((weight, port) => BuildHost(port, weight: weight))]);
+            var cluster = BuildCluster(
+                "api",
+                "",
+                [.. weights.Select((weight, port) => BuildHost(port, weight: weight))]
+            );
 
             var counts = Enumerable
                 .Range(0, weights.Sum())
@@ -61,7 +65,11 @@ public sealed class UpstreamClusterTests
     [InlineData(NoPanic, 1)]
     public void Unhealthy_hosts_are_used_only_below_the_panic_threshold(string settings, int used)
     {
-        var cluster = BuildCluster("api", settings, [BuildHost(1), BuildHost(2, isHealthy: false), BuildHost(3, isHealthy: false)]);
+        var cluster = BuildCluster(
+            "api",
+            settings,
+            [BuildHost(1), BuildHost(2, isHealthy: false), BuildHost(3, isHealthy: false)]
+        );
 
         Assert.Equal(used, ListPorts(cluster).Count);
     }

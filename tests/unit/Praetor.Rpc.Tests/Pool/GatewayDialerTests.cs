@@ -43,7 +43,11 @@ public sealed class GatewayDialerTests
 
         Assert.Contains("cert_file", await FaultAsync(CreateDialer(PortTls.Off, Closed)), StringComparison.Ordinal);
         Assert.Contains("-expose-servers", await FaultAsync(CreateDialer(tls)), StringComparison.Ordinal);
-        Assert.Contains("mesh gateway 127.0.0.1:1", await FaultAsync(CreateDialer(tls, Closed)), StringComparison.Ordinal);
+        Assert.Contains(
+            "mesh gateway 127.0.0.1:1",
+            await FaultAsync(CreateDialer(tls, Closed)),
+            StringComparison.Ordinal
+        );
         Assert.Contains(
             "mesh gateway xx",
             await FaultAsync(CreateDialer(tls, new DnsEndPoint(new string('x', 300), 1))),

@@ -17,7 +17,10 @@ public sealed class CatalogPermissionsTests
         string policy,
         bool isReadable
     ) =>
-        Assert.Equal(isReadable, BuildPermissions(policy).CanRead(new NodeService { Service = "web", PeerName = "east" }));
+        Assert.Equal(
+            isReadable,
+            BuildPermissions(policy).CanRead(new NodeService { Service = "web", PeerName = "east" })
+        );
 
     [Fact]
     public void ACL_filter_returns_the_same_list_object_if_it_removes_nothing()

@@ -176,7 +176,11 @@ public sealed class MemberRegistrationTests
         string role,
         string datacenter,
         bool concerns
-    ) => Assert.Equal(concerns, MemberRegistration.IsAgentInDatacenter(Member(role, tags => tags["dc"] = datacenter), "dc1"));
+    ) =>
+        Assert.Equal(
+            concerns,
+            MemberRegistration.IsAgentInDatacenter(Member(role, tags => tags["dc"] = datacenter), "dc1")
+        );
 
     private const string Id = "00000000-0000-4000-8000-000000000001";
 

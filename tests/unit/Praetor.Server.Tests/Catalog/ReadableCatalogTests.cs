@@ -7,7 +7,12 @@ namespace Praetor.Server.Tests.Catalog;
 public sealed class ReadableCatalogTests
 {
     private static readonly ReadableCatalog Shop = ReadableCatalog.FromNodeDumps([
-        BuildNode("a", ["api", "cart", "db"], Failing("a", "_service_maintenance:db", "db"), Failing("a", "http", "db")),
+        BuildNode(
+            "a",
+            ["api", "cart", "db"],
+            Failing("a", "_service_maintenance:db", "db"),
+            Failing("a", "http", "db")
+        ),
         BuildNode("b", ["cart", "web"], Failing("b", "http", "web"), Failing("b", "serfHealth", "")),
     ]);
 

@@ -373,7 +373,10 @@ public sealed class StateQuotaTests : IAsyncLifetime
         await OverfillAsync();
 
         Assert.Null(await CallForErrorAsync(CoordinateMethods.Update, request));
-        Assert.Equal(StateQuota.Exceeded, await CallForErrorAsync(CoordinateMethods.Update, request with { Segment = "s" }));
+        Assert.Equal(
+            StateQuota.Exceeded,
+            await CallForErrorAsync(CoordinateMethods.Update, request with { Segment = "s" })
+        );
     }
 
     [Fact]

@@ -56,6 +56,7 @@ public sealed class LoginFuzzTests
         DecoderFuzz.Run(
             [Encoding.UTF8.GetBytes(AwsIamValidatorTests.Caller)],
             static bytes =>
-                AwsPrincipal.Parse(AwsResponse.Read(bytes)?.FindResult("GetCallerIdentity")?.Text("Arn") ?? "") is not null
+                AwsPrincipal.Parse(AwsResponse.Read(bytes)?.FindResult("GetCallerIdentity")?.Text("Arn") ?? "")
+                    is not null
         );
 }

@@ -14,7 +14,10 @@ public sealed class ClusterBootstrapTests
         await using var cluster = new ServerCluster();
         await cluster.StartAsync(new ClusterServerOptions("a", 8401) { Expect = 3 });
         await cluster.StartAsync(new ClusterServerOptions("b", 8402) { Expect = 3 });
-        await cluster.UntilAsync("two servers see each other", () => cluster.Servers.All(static it => it.MemberCount == 2));
+        await cluster.UntilAsync(
+            "two servers see each other",
+            () => cluster.Servers.All(static it => it.MemberCount == 2)
+        );
         Assert.All(cluster.Servers, static it => Assert.Empty(it.Raft.Configuration.Servers));
 
         await cluster.StartAsync(new ClusterServerOptions("c", 8403) { Expect = 3 });

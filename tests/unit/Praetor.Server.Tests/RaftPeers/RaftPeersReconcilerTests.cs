@@ -69,7 +69,11 @@ public sealed class RaftPeersReconcilerTests
         await using var cluster = new ServerCluster { IsGuardedElsewhere = hasAccessControl };
         var first = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
         await cluster.UntilAsync("the first leads", () => first.Raft.IsReadyLeader);
-        cluster.AddElsewhere(new ClusterServerOptions("b", 8402), [first.Options.Id], ["10.0.0.1:8300", "10.0.0.2:8300"]);
+        cluster.AddElsewhere(
+            new ClusterServerOptions("b", 8402),
+            [first.Options.Id],
+            ["10.0.0.1:8300", "10.0.0.2:8300"]
+        );
 
         await cluster.UntilAsync("it is added", () => first.Raft.Configuration.Servers.Count == 2);
     }

@@ -55,7 +55,10 @@ public sealed class MassExpiryTests
                     await Task.Delay(TimeSpan.FromMilliseconds(1), _world);
                 }
 
-                var confirmed = (await Task.WhenAll(renewals)).SelectMany(ListIds).Order(StringComparer.Ordinal).ToList();
+                var confirmed = (await Task.WhenAll(renewals))
+                    .SelectMany(ListIds)
+                    .Order(StringComparer.Ordinal)
+                    .ToList();
                 await Task.Delay(Lifetime / 2, _world);
 
                 Assert.InRange(confirmed.Count, 1, Count - 1);

@@ -133,7 +133,10 @@ public sealed class SnapshotHandlersTests
         var restore = followers[0].Snapshots.RestoreAsync(Restore, new MemoryStream(OfConsul), default).AsTask();
         await cluster.UntilAsync("all three are forwarded", () => cluster.HungRequests >= 3);
         await cluster.KillAsync(hung);
-        await cluster.UntilAsync("all requests end", () => restore.IsCompleted && saves.All(static it => it.IsCompleted));
+        await cluster.UntilAsync(
+            "all requests end",
+            () => restore.IsCompleted && saves.All(static it => it.IsCompleted)
+        );
 
         foreach (var result in await Task.WhenAll(saves))
         {

@@ -137,8 +137,7 @@ internal sealed record Query(
     private static Query SessionGet(string id) =>
         new(
             $"session {id}",
-            (snapshot, watch) =>
-                Reply(snapshot.SessionGet(watch, id), session => session is null ? "" : Text(session)),
+            (snapshot, watch) => Reply(snapshot.SessionGet(watch, id), session => session is null ? "" : Text(session)),
             naive =>
                 (naive.GetIndex("sessions"), naive.Sessions.TryGetValue(id, out var session) ? Text(id, session) : "")
         );

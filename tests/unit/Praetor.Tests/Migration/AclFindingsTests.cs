@@ -182,7 +182,8 @@ public sealed class AclFindingsTests : IDisposable
         );
         (await _consul.CheckAsync()).AssertOnly("would-break", "auth method \"m\"", "Ed25519");
 
-        static string FormatKeys(string pem) => $$"""{"JWTValidationPubKeys":[{{JsonValue.Create(pem).ToJsonString()}}]}""";
+        static string FormatKeys(string pem) =>
+            $$"""{"JWTValidationPubKeys":[{{JsonValue.Create(pem).ToJsonString()}}]}""";
     }
 
     [Fact]

@@ -80,7 +80,9 @@ public sealed class ExtensionPassTests
         );
 
         var second = proxy.UnpackManager(Public).HttpFilters[^2].TypedConfig.Unpack<ExtAuthz>();
-        var called = proxy.ParseCluster(second.HttpService.ServerUri.Cluster).LoadAssignment.Endpoints[0].LbEndpoints[0];
+        var called = proxy.ParseCluster(second.HttpService.ServerUri.Cluster).LoadAssignment.Endpoints[0].LbEndpoints[
+            0
+        ];
         Assert.Equal("::1", called.Endpoint.Address.SocketAddress.Address);
         Assert.Contains("local_ext_authz", proxy.Resources[ResourceType.Cluster].Keys);
     }

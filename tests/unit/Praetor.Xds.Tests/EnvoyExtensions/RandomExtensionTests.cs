@@ -67,7 +67,9 @@ public sealed class RandomExtensionTests
 
         ResourceSet Render(NodeService service) =>
             Assert.IsType<ResourceSet>(
-                keys.ResolveState(new ProxyResources(new ProxyRegistration(service)) { EnvoyVersion = new(1, 26, 0) }).Value
+                keys.ResolveState(
+                    new ProxyResources(new ProxyRegistration(service)) { EnvoyVersion = new(1, 26, 0) }
+                ).Value
             );
     }
 

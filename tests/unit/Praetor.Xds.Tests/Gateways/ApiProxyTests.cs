@@ -174,7 +174,8 @@ public sealed class ApiProxyTests
         );
         Assert.All(
             chains,
-            it => Assert.Equal(TlsParameters.Types.TlsProtocol.Tlsv13, UnpackTls(it).TlsParams.TlsMinimumProtocolVersion)
+            it =>
+                Assert.Equal(TlsParameters.Types.TlsProtocol.Tlsv13, UnpackTls(it).TlsParams.TlsMinimumProtocolVersion)
         );
         var secret = Assert.Single(gateway.Secrets);
         Assert.Equal(secret.Name, Assert.Single(UnpackTls(chains[2]).TlsCertificateSdsSecretConfigs).Name);

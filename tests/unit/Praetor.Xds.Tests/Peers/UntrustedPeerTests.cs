@@ -158,7 +158,9 @@ public sealed class UntrustedPeerTests
         const string Local = "a.default.dc1.internal.td.consul";
         var peers = Importing("10.0.0.9", new(Local, ["spiffe://td.consul/ns/default/dc/dc1/svc/a"], ""));
 
-        var tls = UnpackTls(new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ParseCluster("db.default.east"));
+        var tls = UnpackTls(
+            new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ParseCluster("db.default.east")
+        );
 
         Assert.Equal("", tls.Sni);
         Assert.Equal(

@@ -120,6 +120,8 @@ public sealed class ProxyResourcesTests
     private NodeState ResolveState(NodeKey key, Func<NodeKey, NodeState, NodeState> change) =>
         change(
             key,
-            key is IDerived ? RenderContext.Render(key, _site, it => ResolveState(it, change), new()) : _watches.ResolveState(key)
+            key is IDerived
+                ? RenderContext.Render(key, _site, it => ResolveState(it, change), new())
+                : _watches.ResolveState(key)
         );
 }

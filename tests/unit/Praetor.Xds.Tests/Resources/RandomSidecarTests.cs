@@ -66,7 +66,10 @@ public sealed class RandomSidecarTests
             ];
             var proxy = new ProxyResources(new ProxyRegistration(Choose<NodeService>(Registration, random)));
 
-            var (first, second) = (new GivenNodes(entries).ResolveState(proxy), new GivenNodes(entries).ResolveState(proxy));
+            var (first, second) = (
+                new GivenNodes(entries).ResolveState(proxy),
+                new GivenNodes(entries).ResolveState(proxy)
+            );
 
             Assert.True(
                 first.Value is not null || first.Notes.Count > 0,

@@ -154,7 +154,12 @@ public sealed class RenderCostTests
         ?? (
             _states[key] =
                 key is IDerived
-                    ? RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), ResolveState, new())
+                    ? RenderContext.Render(
+                        key,
+                        new AgentSettings("dc1", AllowsByDefault: false, []),
+                        ResolveState,
+                        new()
+                    )
                     : _change(key, _watches.ResolveState(key))
         );
 }

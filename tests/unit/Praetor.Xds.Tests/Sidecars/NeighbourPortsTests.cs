@@ -91,7 +91,9 @@ public sealed class NeighbourPortsTests
 
     [Fact]
     public void Extension_cannot_call_the_application_port_on_localhost_if_the_application_runs_elsewhere() =>
-        Assert.False(CallsTarget(ResolveState(WithExtension("127.0.0.1:80", fields: "'LocalServiceAddress':'10.0.0.5'"))));
+        Assert.False(
+            CallsTarget(ResolveState(WithExtension("127.0.0.1:80", fields: "'LocalServiceAddress':'10.0.0.5'")))
+        );
 
     [Fact]
     public void On_a_node_with_a_gateway_an_extension_cannot_call_an_unknown_port() =>

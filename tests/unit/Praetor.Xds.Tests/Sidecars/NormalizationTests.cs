@@ -35,7 +35,8 @@ public sealed class NormalizationTests
     [InlineData(Users, "UNESCAPE_AND_FORWARD", PathWithEscapedSlashesAction.UnescapeAndForward)]
     public void Rules_for_slashes_reach_Envoy(string fields, string action, PathWithEscapedSlashesAction expected)
     {
-        var manager = With(fields, $"'MergeSlashes':true,'PathWithEscapedSlashesAction':'{action}'").UnpackManager(Public);
+        var manager = With(fields, $"'MergeSlashes':true,'PathWithEscapedSlashesAction':'{action}'")
+            .UnpackManager(Public);
 
         Assert.Equal(
             (true, true, expected),
@@ -55,7 +56,10 @@ public sealed class NormalizationTests
 
     [Fact]
     public void Mesh_config_entry_can_disable_path_normalization() =>
-        Assert.NotEqual(true, With(Http, "'InsecureDisablePathNormalization':true").UnpackManager(Public).NormalizePath);
+        Assert.NotEqual(
+            true,
+            With(Http, "'InsecureDisablePathNormalization':true").UnpackManager(Public).NormalizePath
+        );
 
     private static RenderedSidecar With(string fields, string rules) =>
         new(

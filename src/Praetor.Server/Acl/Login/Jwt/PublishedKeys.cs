@@ -12,7 +12,9 @@ internal sealed class PublishedKeys
     public PublishedKeys(ProviderClient provider, Func<Task<Uri>> findUrl, LoginSeams seams) =>
         _keys = new(
             async () =>
-                VerificationKey.ParseKeySet(await provider.JsonAsync(new WebCall(await findUrl()), CancellationToken.None)),
+                VerificationKey.ParseKeySet(
+                    await provider.JsonAsync(new WebCall(await findUrl()), CancellationToken.None)
+                ),
             seams.Time,
             seams.Logger
         );
