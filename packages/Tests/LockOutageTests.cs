@@ -199,11 +199,19 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         gateway.Fault = it => it.Path == "/v1/session/create" ? RejectAsync : null;
         using var log = new FakeLoggerProvider();
         using var loggers = new LoggerFactory([log]);
-        using var client = new PraetorClient(new() { Addresses = { gateway.Address }, LoggerFactory = loggers });
+        using var client = new PraetorClient(
+            new()
+            {
+                Addresses = { gateway.Address },
+                Token = AgentProcess.RootToken,
+                LoggerFactory = loggers,
+            }
+        );
 
         await Assert.ThrowsAnyAsync<PraetorException>(() => client.Locks.TryAcquireAsync("far"));
 
-        Assert.Contains(log.Collector.GetSnapshot(), it => it.Level == LogLevel.Warning);
+        var warning = Assert.Single(log.Collector.GetSnapshot(), it => it.Level == LogLevel.Warning);
+        Assert.Contains("Missing node registration", warning.Message, StringComparison.Ordinal);
 
         static Task RejectAsync(HttpContext context)
         {

@@ -258,11 +258,22 @@ public sealed class ServiceSetupTests : IDisposable
         await AddAsync();
         _agent.Registration = new JsonObject { ["Meta"] = new JsonObject() };
 
-        // Bug: an update dropped the tags and upstream settings of such a service.
-        await Assert.ThrowsAsync<CommandException>(() => UpdateAsync(new() { Port = 1 }));
         await RemoveAsync();
 
         AssertNothingIsLeft();
+    }
+
+    /// <summary>Bug: the update dropped the tags and upstream settings of such a service.</summary>
+    [Fact]
+    public async Task Service_from_a_file_is_not_updated_although_services_token_has_created_its_token()
+    {
+        await CliRun.RunAsync(["services", "token", "web", "-node", "c1"], network: _agent);
+        var fromFile = _agent.Registration = JsonNode.Parse("""{"ID": "web", "Port": 80, "Tags": ["v1"]}""");
+
+        var failure = await Assert.ThrowsAsync<CommandException>(() => UpdateAsync(new() { Port = 1 }));
+
+        Assert.Contains("did not register web", failure.Message, StringComparison.Ordinal);
+        Assert.Same(fromFile, _agent.Registration);
     }
 
     [Fact]
