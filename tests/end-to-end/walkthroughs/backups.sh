@@ -71,7 +71,8 @@ for host in s1 s2 s3; do at "$host" systemctl stop consul; done
 for host in s1 s2 s3; do at "$host" sh -c 'rm -r /opt/consul/*'; done
 for host in s1 s2 s3; do at "$host" systemctl start consul; done
 eventually "three empty servers vote" voters s1
-follow s3 'snapshot restore' "s|-aws-s3-region|$reach &|"
+newest=$(follow s3 'snapshot list' "s|-aws-s3-region|$reach &|" | awk 'END { print $1 }')
+follow s3 'snapshot restore' "s|-aws-s3-region|$reach &|; s|\$backup|$newest|"
 eventually "the key is restored" output '^kept$' at s1 consul kv get KEY
 count 40 large/ at s1 consul kv get -keys large/ >/dev/null
 followed
