@@ -58,16 +58,16 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
             }
         );
         await (isTransparent ? AddIntentionsAsync() : Task.CompletedTask);
-        var before = MemoryOfAgent();
+        var before = ReadAgentMemory();
         await TimeAsync("first configuration", ".Listener", Proxies, ConnectAsync);
 
         // The server first collects the garbage of the connects. Keep-alive messages and reports repeat every 30 s.
         foreach (var (phase, seconds) in new[] { ("after connecting", 15), ("idle", 30) })
         {
-            var used = TimeOfAgent();
+            var used = ReadAgentTime();
             await Task.Delay(TimeSpan.FromSeconds(seconds));
             Console.WriteLine(
-                $"{Proxies} proxies, {phase}: {(TimeOfAgent() - used) / 10 / seconds:F1} % of a core, {(MemoryOfAgent() - before) / 1024 / Proxies} KiB a proxy"
+                $"{Proxies} proxies, {phase}: {(ReadAgentTime() - used) / 10 / seconds:F1} % of a core, {(ReadAgentMemory() - before) / 1024 / Proxies} KiB a proxy"
             );
         }
 
@@ -110,7 +110,7 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
 
     private async Task<double[]> TimeAsync(string what, string type, int expected, Func<Task> change)
     {
-        var used = TimeOfAgent();
+        var used = ReadAgentTime();
         var arrivals = _arrivals = new Arrivals(type, expected);
         await change();
         var times = await arrivals.All.WaitAsync(RunningAgent.WaitMax * 5);
@@ -119,7 +119,7 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
         await Task.Delay(TimeSpan.FromSeconds(1));
         Console.WriteLine(
             $"{Proxies} proxies, {what}: {expected} reached, median {times[times.Length / 2]:F0} ms, 99 % {times[times.Length * 99 / 100]:F0} ms, "
-                + $"last {times[^1]:F0} ms, {TimeOfAgent() - used:F0} ms of processor"
+                + $"last {times[^1]:F0} ms, {ReadAgentTime() - used:F0} ms of processor"
         );
         return times;
     }
@@ -211,13 +211,13 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
         );
     }
 
-    private long MemoryOfAgent()
+    private long ReadAgentMemory()
     {
         _agent.Process.Refresh();
         return _agent.Process.WorkingSet64;
     }
 
-    private double TimeOfAgent()
+    private double ReadAgentTime()
     {
         _agent.Process.Refresh();
         return _agent.Process.TotalProcessorTime.TotalMilliseconds;

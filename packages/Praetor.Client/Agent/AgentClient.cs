@@ -55,7 +55,7 @@ public partial class AgentClient
     ) =>
         Transport.StreamAsync(
             new ApiRequest(HttpMethod.Get, "agent/metrics/stream", OptionRules.AgentStreamMetrics.Check(options)),
-            ApiStreams.LengthOfJson,
+            ApiStreams.MeasureJson,
             static json => ApiJson.Decode<AgentMetrics>(json.Span),
             cancellationToken
         );

@@ -91,7 +91,7 @@ internal static class ApiStreams
         }
     }
 
-    public static int LengthOfJson(ReadOnlyMemory<byte> bytes)
+    public static int MeasureJson(ReadOnlyMemory<byte> bytes)
     {
         try
         {

@@ -82,7 +82,7 @@ internal sealed class AliasChecks(
         }
 
         using var late = new ResettableTimeout(TokensWaitMax, time, stopping);
-        var ofNode = AliasHealth.FailureOfNode(view, FindInnerResult);
+        var ofNode = AliasHealth.FindNodeFailure(view, FindInnerResult);
         foreach (var entry in view.AliasChecks)
         {
             var found = IsRemote(entry)

@@ -22,7 +22,7 @@ internal static class AliasHealth
     /// </summary>
     /// <param name="view">The agent's services and checks.</param>
     /// <param name="remote">Returns the result of a remote alias, or null for a local alias.</param>
-    public static AliasResult? FailureOfNode(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
+    public static AliasResult? FindNodeFailure(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
         FindFailure(view, new CheckType(), owners: [], remote);
 
     /// <summary>
@@ -31,7 +31,7 @@ internal static class AliasHealth
     /// <param name="view">The agent's services and checks.</param>
     /// <param name="aliasId">The alias check.</param>
     /// <param name="type">What it aliases.</param>
-    /// <param name="ofNode">The <see cref="FailureOfNode"/> of this view.</param>
+    /// <param name="ofNode">The <see cref="FindNodeFailure"/> of this view.</param>
     /// <param name="remote">Returns the result of a remote alias, or null for a local alias.</param>
     public static AliasResult ComputeResult(
         LocalView view,

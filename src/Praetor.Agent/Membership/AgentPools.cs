@@ -31,7 +31,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     public static async ValueTask<AgentPools> OpenAsync(AgentConfig config, string nodeId, PoolWorld world)
     {
         var lanKeys = await KeysAsync(config, world, LanKeyring);
-        KeyringFile.WarnOfNoKey(lanKeys, config.Encryption, world.Loggers.CreateLogger<GossipPool>());
+        KeyringFile.WarnAboutMissingKey(lanKeys, config.Encryption, world.Loggers.CreateLogger<GossipPool>());
         var lan = Open(
             PoolSettings.Lan(config, nodeId, lanKeys) with
             {
@@ -221,7 +221,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
         // The initial key is expected to be outdated after a rotation.
         if (config.Encryption.Key != config.Machines.InitialGossipKey)
         {
-            KeyringFile.WarnOfOtherKeys(ring, config.Encryption.Key, path, world.Loggers.CreateLogger<GossipPool>());
+            KeyringFile.WarnAboutOtherKeys(ring, config.Encryption.Key, path, world.Loggers.CreateLogger<GossipPool>());
         }
 
         return ring;

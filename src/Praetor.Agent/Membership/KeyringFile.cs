@@ -41,7 +41,7 @@ internal static partial class KeyringFile
     }
 
     /// <summary>Warns the operator if the configured key is not in the keyring.</summary>
-    public static void WarnOfOtherKeys(Keyring? ring, string configured, string path, ILogger logger)
+    public static void WarnAboutOtherKeys(Keyring? ring, string configured, string path, ILogger logger)
     {
         if (
             configured.Length > 0
@@ -56,7 +56,7 @@ internal static partial class KeyringFile
     /// <summary>
     /// Warns the operator who has asked for encrypted gossip if neither the configuration nor the file has a key.
     /// </summary>
-    public static void WarnOfNoKey(Keyring? ring, EncryptionConfig config, ILogger logger)
+    public static void WarnAboutMissingKey(Keyring? ring, EncryptionConfig config, ILogger logger)
     {
         foreach (var key in ring is null ? config.VerificationKeysSet : [])
         {

@@ -42,7 +42,7 @@ internal sealed class CertificateSignature
         _algorithm = identifier.ReadObjectIdentifier();
         _digest =
             _algorithm == RsaPssOid
-                ? DigestOfPss(identifier)
+                ? ReadPssDigest(identifier)
                 : Array.Find(Digests, digest => _algorithm == digest.WithEcdsa || _algorithm == digest.WithRsa);
         _value = fields.ReadBitString(out _);
     }
@@ -104,7 +104,7 @@ internal sealed class CertificateSignature
     /// Reads the digest from RSASSA-PSS parameters (RFC 4055, section 3.1). Returns null unless the mask function uses
     /// the same digest and the salt has the digest's length.
     /// </summary>
-    private static Digest? DigestOfPss(AsnReader identifier)
+    private static Digest? ReadPssDigest(AsnReader identifier)
     {
         var parameters = identifier.ReadSequence();
         AsnReader? Field(int number) =>

@@ -60,12 +60,12 @@ public static class CAFiles
         Action<string>? skipped
     )
     {
-        CertificateTrust TrustOfFile(string path) =>
+        CertificateTrust LoadFileTrust(string path) =>
             CertificateTrust.FromPem(textOf(path), reason => skipped?.Invoke($"{path}: {reason}"))
             ?? throw new CryptographicException($"no certificate in PEM form in {path}");
 
         return paths.Count > 0
-            ? CertificateTrust.Union([.. paths.Select(TrustOfFile)])
+            ? CertificateTrust.Union([.. paths.Select(LoadFileTrust)])
             : throw new CryptographicException("the directory is empty");
     }
 }

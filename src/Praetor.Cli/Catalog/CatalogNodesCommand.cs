@@ -59,7 +59,7 @@ internal sealed class CatalogNodesCommand : ApiCommand
                 var nodes =
                     _service.Value.Length == 0
                         ? (await client.Catalog.NodesAsync(options, cancellationToken)).Value
-                        : await NodesOfServiceAsync(client, options, cancellationToken);
+                        : await ListServiceNodesAsync(client, options, cancellationToken);
                 if (nodes.Count == 0 && !_format.IsJson)
                 {
                     context.Error.WriteLine("No nodes match the given query - try expanding your search.");
@@ -73,7 +73,7 @@ internal sealed class CatalogNodesCommand : ApiCommand
     }
 
     /// <summary>The nodes of the service's instances, each once.</summary>
-    private async Task<IReadOnlyList<Node>> NodesOfServiceAsync(
+    private async Task<IReadOnlyList<Node>> ListServiceNodesAsync(
         ApiClient client,
         ReadOptions options,
         CancellationToken cancellationToken

@@ -54,7 +54,7 @@ internal sealed class CatalogServicesCommand : ApiCommand
                 var services =
                     _node.Value.Length == 0
                         ? (await client.Catalog.ServicesAsync(options, cancellationToken)).Value
-                        : await ServicesOfNodeAsync(client, options, cancellationToken);
+                        : await ListNodeServicesAsync(client, options, cancellationToken);
                 if (_format.IsJson)
                 {
                     _format.Write(
@@ -80,7 +80,7 @@ internal sealed class CatalogServicesCommand : ApiCommand
         );
     }
 
-    private async Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ServicesOfNodeAsync(
+    private async Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ListNodeServicesAsync(
         ApiClient client,
         ReadOptions options,
         CancellationToken cancellationToken

@@ -43,7 +43,7 @@ internal sealed class HealthCommand : ApiCommand
             async client =>
             {
                 var checks = arguments is [var service]
-                    ? await WorstOfInstancesAsync(client, service, cancellationToken)
+                    ? await FindWorstChecksAsync(client, service, cancellationToken)
                     : await FailingAsync(client, cancellationToken);
                 if (checks.Count == 0 && !_format.IsJson)
                 {
@@ -80,7 +80,7 @@ internal sealed class HealthCommand : ApiCommand
             );
     }
 
-    private async Task<List<HealthCheck>> WorstOfInstancesAsync(
+    private async Task<List<HealthCheck>> FindWorstChecksAsync(
         ApiClient client,
         string service,
         CancellationToken cancellationToken

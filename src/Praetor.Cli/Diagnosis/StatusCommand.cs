@@ -178,7 +178,7 @@ internal sealed class StatusCommand : ApiCommand
             ]
         );
         var backup = agents.Max(static it => it is { Server: true, ReportError: "" } ? it.Report?.LastBackup : null);
-        output.WriteLine($"\nLast backup: {TextOfBackup(backup)}");
+        output.WriteLine($"\nLast backup: {FormatBackup(backup)}");
     }
 
     private static void WriteFindings(CommandOutput output, IReadOnlyList<Finding> findings)
@@ -200,7 +200,7 @@ internal sealed class StatusCommand : ApiCommand
         }
     }
 
-    private static string TextOfBackup(GoTime? time) =>
+    private static string FormatBackup(GoTime? time) =>
         time switch
         {
             null => "unknown",

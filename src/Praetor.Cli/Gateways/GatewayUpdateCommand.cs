@@ -39,7 +39,7 @@ internal sealed class GatewayUpdateCommand : ApiCommand
             return FailWithHelp(context, "Pass the name of the gateway.");
         }
 
-        if (ExitCodeOfFlagsAfter(1, context, arguments) is { } exit)
+        if (ParseFlagsAfter(1, context, arguments) is { } exit)
         {
             return exit;
         }

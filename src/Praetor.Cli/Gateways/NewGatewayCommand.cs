@@ -44,7 +44,7 @@ internal abstract class NewGatewayCommand : ApiCommand
             return FailWithHelp(context, "Pass the kind of the gateway (api, terminating or mesh), and then its name.");
         }
 
-        if (ExitCodeOfFlagsAfter(2, context, arguments) is { } exit)
+        if (ParseFlagsAfter(2, context, arguments) is { } exit)
         {
             return exit;
         }

@@ -65,7 +65,7 @@ internal sealed class MachineRevokeCommand : ApiCommand
     )
     {
         await client.Acl.Tokens.DeleteAsync(
-            MachineTokens.AccessorOfJoin(token.Secret, token.IsForServers),
+            MachineTokens.DeriveJoinAccessor(token.Secret, token.IsForServers),
             cancellationToken
         );
         return "Revoked the join token.";

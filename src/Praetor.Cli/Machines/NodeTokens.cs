@@ -17,7 +17,7 @@ public static class NodeTokens
         CancellationToken cancellationToken
     )
     {
-        var accessor = MachineTokens.AccessorOfMachine(node);
+        var accessor = MachineTokens.DeriveAgentAccessor(node);
         var tokens = (await client.Acl.Tokens.ListAsync(new(), cancellationToken))
             .Where(it => it.AccessorID == accessor || MachineTokens.HasOnlyIdentity(it, node, datacenter))
             .ToList();

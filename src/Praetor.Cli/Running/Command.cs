@@ -48,7 +48,7 @@ public abstract class Command : ICommand
     {
         try
         {
-            if (ExitCodeOfFlags(context, arguments) is { } exit)
+            if (ParseFlags(context, arguments) is { } exit)
             {
                 return exit;
             }
@@ -66,7 +66,7 @@ public abstract class Command : ICommand
     /// Parses the flags. Returns null if the command can continue. Otherwise it prints the help and returns the exit
     /// code.
     /// </summary>
-    private protected int? ExitCodeOfFlags(CommandContext context, IReadOnlyList<string> arguments)
+    private protected int? ParseFlags(CommandContext context, IReadOnlyList<string> arguments)
     {
         switch (Flags.Parse(arguments))
         {
@@ -83,9 +83,9 @@ public abstract class Command : ICommand
     }
 
     /// <summary>Parses the flags that follow the first arguments, which Consul's commands do not allow.</summary>
-    private protected int? ExitCodeOfFlagsAfter(int count, CommandContext context, IReadOnlyList<string> arguments)
+    private protected int? ParseFlagsAfter(int count, CommandContext context, IReadOnlyList<string> arguments)
     {
-        if (ExitCodeOfFlags(context, [.. arguments.Skip(count)]) is { } exit)
+        if (ParseFlags(context, [.. arguments.Skip(count)]) is { } exit)
         {
             return exit;
         }

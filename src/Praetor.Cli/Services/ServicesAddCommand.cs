@@ -69,7 +69,7 @@ internal sealed class ServicesAddCommand : ApiCommand
             return FailWithHelp(context, "Pass the name of the service.");
         }
 
-        if (ExitCodeOfFlagsAfter(1, context, arguments) is { } exit)
+        if (ParseFlagsAfter(1, context, arguments) is { } exit)
         {
             return exit;
         }

@@ -33,7 +33,7 @@ internal sealed class ServicesRemoveExternalCommand : ApiCommand
         CancellationToken cancellationToken
     ) =>
         arguments is [var name, ..]
-            ? ExitCodeOfFlagsAfter(1, context, arguments)
+            ? ParseFlagsAfter(1, context, arguments)
                 ?? await RequestAsync(
                     context,
                     "Error removing the service",

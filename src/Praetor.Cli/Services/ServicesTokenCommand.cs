@@ -45,7 +45,7 @@ internal sealed class ServicesTokenCommand : ApiCommand
             return FailWithHelp(context, "Pass the name of the service.");
         }
 
-        if (ExitCodeOfFlagsAfter(1, context, arguments) is { } exit)
+        if (ParseFlagsAfter(1, context, arguments) is { } exit)
         {
             return exit;
         }

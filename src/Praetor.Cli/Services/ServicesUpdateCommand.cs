@@ -54,7 +54,7 @@ internal sealed class ServicesUpdateCommand : ApiCommand
             return FailWithHelp(context, "Pass the ID of a service that \"services add\" has set up.");
         }
 
-        if (ExitCodeOfFlagsAfter(1, context, arguments) is { } exit)
+        if (ParseFlagsAfter(1, context, arguments) is { } exit)
         {
             return exit;
         }

@@ -8,6 +8,7 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Json;
 using Praetor.Model.Watches;
 using Praetor.RestClient;
+using Praetor.RestClient.ChangeStreams;
 using Praetor.RestClient.Watches;
 
 namespace Praetor.Cli.Watches;

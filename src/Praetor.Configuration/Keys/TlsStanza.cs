@@ -50,7 +50,7 @@ internal sealed class TlsStanza
                 $"Requires clients to present a certificate from a trusted CA (mTLS) for {purpose}."
             )
         );
-        VerifyOutgoing = Key(keys.Bool($"{path}.verify_outgoing", false, HelpOfVerifyOutgoing(path)));
+        VerifyOutgoing = Key(keys.Bool($"{path}.verify_outgoing", false, DescribeVerifyOutgoing(path)));
         var hostname = $"{path}.verify_server_hostname";
         VerifyServerHostname = path switch
         {
@@ -98,7 +98,7 @@ internal sealed class TlsStanza
 
     public ConfigKey<bool> UseAutoCertificate { get; }
 
-    private static string HelpOfVerifyOutgoing(string path) =>
+    private static string DescribeVerifyOutgoing(string path) =>
         path switch
         {
             RpcPath =>

@@ -36,7 +36,7 @@ internal static class ReplyMessage
 
     /// <summary>Where the records begin.</summary>
     /// <param name="message">A message that <see cref="Answers"/> a question.</param>
-    public static int EndOfQuestion(ReadOnlySpan<byte> message) =>
+    public static int FindQuestionEnd(ReadOnlySpan<byte> message) =>
         QueryMessage.HeaderLength + DnsName.Measure(message[QueryMessage.HeaderLength..]) + 4;
 
     /// <summary>The records of the answer section, up to the first that cannot be read.</summary>
@@ -61,7 +61,7 @@ internal static class ReplyMessage
     private static List<Record> Read(ReadOnlySpan<byte> message, int count)
     {
         var records = new List<Record>();
-        var position = EndOfQuestion(message);
+        var position = FindQuestionEnd(message);
         while (records.Count < count && ReadRecord(message, ref position) is { } record)
         {
             records.Add(record);

@@ -25,10 +25,10 @@ internal sealed class RecursorResponse(DnsSettings settings)
             return Copy(reply, buffer);
         }
 
-        var head = reply[..ReplyMessage.EndOfQuestion(reply)];
+        var head = reply[..ReplyMessage.FindQuestionEnd(reply)];
         var writer = new MessageWriter(
             buffer[..Math.Min(buffer.Length, Math.Max(sizeMax, reply.Length))],
-            NamesOfMessage()
+            BeginNameTable()
         );
         writer.Bytes(head[..QueryMessage.HeaderLength]);
         writer.Name(head[QueryMessage.HeaderLength..^4]);
@@ -43,7 +43,7 @@ internal sealed class RecursorResponse(DnsSettings settings)
             : Copy(reply, buffer);
     }
 
-    private NameTable? NamesOfMessage()
+    private NameTable? BeginNameTable()
     {
         var names = settings.DisableCompression ? null : _names.Value;
         names?.Begin();

@@ -22,7 +22,7 @@ public static class BackupName
     public static string FormatIdentityName(string snapshot) => snapshot + IdentitySuffix;
 
     /// <summary>Like <see cref="ParseTime"/>, but also accepts the name of an identity file.</summary>
-    public static DateTimeOffset? TimeOfAnyFile(string name) =>
+    public static DateTimeOffset? ParseAnyFileTime(string name) =>
         ParseTime(name.EndsWith(IdentitySuffix, StringComparison.Ordinal) ? name[..^IdentitySuffix.Length] : name);
 
     /// <summary>When the backup was taken; null for any other file, which is never deleted.</summary>

@@ -25,7 +25,7 @@ internal static class Re2Prefix
     /// </summary>
     public static (Re2Modes Modes, bool Opens, string? Name) Read(Re2Cursor cursor, Re2Modes modes)
     {
-        if (LengthOfNamed(cursor) is { } length)
+        if (MeasureNamedPrefix(cursor) is { } length)
         {
             var from = cursor.At + length;
             return PassName(cursor, length) ? (modes, true, cursor.Text[from..(cursor.At - 1)]) : (modes, false, null);
@@ -36,7 +36,7 @@ internal static class Re2Prefix
     }
 
     /// <summary>Returns the length of the prefix before a group name, or null if no name follows.</summary>
-    private static int? LengthOfNamed(Re2Cursor cursor)
+    private static int? MeasureNamedPrefix(Re2Cursor cursor)
     {
         var left = cursor.Text.Length - cursor.At;
         return cursor.Peek(2) switch

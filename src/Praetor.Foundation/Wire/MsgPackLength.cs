@@ -47,7 +47,7 @@ public static class MsgPackLength
     private static bool TryStep(ReadOnlySpan<byte> bytes, out long length, out long children)
     {
         var code = bytes[0];
-        var sizeOfLength = SizeOfLength(code);
+        var sizeOfLength = CountLengthBytes(code);
         if (bytes.Length < 1 + sizeOfLength)
         {
             length = children = 0;
@@ -105,7 +105,7 @@ public static class MsgPackLength
         return true;
     }
 
-    private static int SizeOfLength(byte code) =>
+    private static int CountLengthBytes(byte code) =>
         code switch
         {
             0xc4 or 0xc7 or 0xd9 => 1,

@@ -259,7 +259,7 @@ internal sealed class MemberList(SerfCore core)
             ForgetId(known);
         }
 
-        entry = entry.UpdateFrom(node);
+        entry = entry.WithSwimState(node);
         if (core.Options.FindId?.Invoke(entry.ToMember()) is { } id)
         {
             _namesById[id] = entry.Name;
@@ -306,7 +306,7 @@ internal sealed record MemberEntry(string Name)
     public bool IsPruned { get; init; }
 
     /// <summary>The same member with the address, tags and versions that memberlist reports.</summary>
-    public MemberEntry UpdateFrom(SwimMember node) =>
+    public MemberEntry WithSwimState(SwimMember node) =>
         this with
         {
             Address = node.Address,

@@ -18,14 +18,14 @@ internal sealed class ChangeStreamEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/watch", ["GET"], WatchAsync)
+            new Route("/v1/praetor/watch", ["GET"], StreamChangesAsync)
             {
                 Admission = Admission.Watch,
                 ConsulPaths = static query => [query.Has("prefix") ? "/v1/kv/" : "/v1/health/service/"],
             },
         ];
 
-    private ValueTask WatchAsync(ApiExchange exchange)
+    private ValueTask StreamChangesAsync(ApiExchange exchange)
     {
         var query = exchange.Query;
         if (query.Has("prefix") ? query.Has("service") : query.Get("service").Length == 0)

@@ -86,7 +86,11 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (!IntentionNames.ParseEnds(exchange.Query, allowsPeer: false).TryGet(out var ends, out var rejection))
+        if (
+            !IntentionNames
+                .ParseSourceAndDestination(exchange.Query, allowsPeer: false)
+                .TryGet(out var ends, out var rejection)
+        )
         {
             await exchange.RespondWithErrorAsync(rejection);
             return;
@@ -114,7 +118,11 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
     private async ValueTask ExactAsync(ApiExchange exchange)
     {
         var isRead = HttpMethods.IsGet(exchange.Method);
-        if (!IntentionNames.ParseEnds(exchange.Query, allowsPeer: isRead).TryGet(out var ends, out var rejection))
+        if (
+            !IntentionNames
+                .ParseSourceAndDestination(exchange.Query, allowsPeer: isRead)
+                .TryGet(out var ends, out var rejection)
+        )
         {
             await exchange.RespondWithErrorAsync(rejection);
             return;

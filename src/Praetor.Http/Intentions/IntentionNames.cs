@@ -14,7 +14,7 @@ internal static class IntentionNames
     private const string PeerPrefix = "peer:";
 
     /// <summary>The parameters <c>source</c> and <c>destination</c>.</summary>
-    public static RpcResult<IntentionQueryExact> ParseEnds(QueryParameters query, bool allowsPeer)
+    public static RpcResult<IntentionQueryExact> ParseSourceAndDestination(QueryParameters query, bool allowsPeer)
     {
         if ((ValidateNotMissing(query, "source") ?? ValidateNotMissing(query, "destination")) is { } missing)
         {

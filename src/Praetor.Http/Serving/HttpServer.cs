@@ -121,7 +121,7 @@ public sealed class HttpServer : IAsyncDisposable
         // HTTP/2 connection carries 250 concurrent requests.
         options.RequestHeaderEncodingSelector = static _ => Encoding.UTF8;
         options.ResponseHeaderEncodingSelector =
-            settings.ResponseHeaders.Count > 0 ? static _ => Encoding.UTF8 : EncodingOfOwnHeader;
+            settings.ResponseHeaders.Count > 0 ? static _ => Encoding.UTF8 : ChooseHeaderEncoding;
         options.AllowHostHeaderOverride = true;
         // A proxy that adds TLS may pass on the scheme http in an HTTP/2 request.
         options.AllowAlternateSchemes = true;
@@ -153,7 +153,7 @@ public sealed class HttpServer : IAsyncDisposable
     /// <summary>
     /// Null means ASCII, which Kestrel writes faster. Only a reason can hold a name that a user chose.
     /// </summary>
-    private static Encoding? EncodingOfOwnHeader(string name) =>
+    private static Encoding? ChooseHeaderEncoding(string name) =>
         name.StartsWith("X-Consul-", StringComparison.Ordinal) && name != "X-Consul-Reason" ? null : Encoding.UTF8;
 
     private void Configure(ListenOptions listen, HttpsListeners? https)

@@ -161,7 +161,7 @@ public static class CallSteps
         var faults = proxies.Where(static it => it.Status.State != ProxyStatus.Current).ToList();
         foreach (var (name, status) in faults.DistinctBy(static it => it.Status.State, StringComparer.Ordinal))
         {
-            yield return KindOfFault(status).About(service, Join([name, .. status.Notes ?? []]));
+            yield return ClassifyFault(status).About(service, Join([name, .. status.Notes ?? []]));
         }
 
         if (proxies.Count > 0 && faults.Count == 0 && ofGateways.Count == 0)
@@ -224,7 +224,7 @@ public static class CallSteps
     internal static DateTimeOffset TimeAt(ProxyStatus proxy, DateTimeOffset now) =>
         proxy.ReportedAt.IsZero ? now : proxy.ReportedAt.ToDateTimeOffset();
 
-    private static CallStep KindOfFault(ProxyStatus proxy) =>
+    private static CallStep ClassifyFault(ProxyStatus proxy) =>
         proxy.State switch
         {
             ProxyStatus.Rejecting => StepKinds.ProxyRejecting,

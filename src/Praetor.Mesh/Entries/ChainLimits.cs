@@ -67,7 +67,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
         var sizes = CheckedChain
             .AllIn(before, changed: null)
             .ToDictionary(static it => it.Service, static it => it.Bytes, StringComparer.Ordinal);
-        var room = Math.Max(SizeLimits.ConfigEntries.AllChainsBytes, sizes.Values.Sum(ShareOfSum));
+        var room = Math.Max(SizeLimits.ConfigEntries.AllChainsBytes, sizes.Values.Sum(SubtractFreeBytes));
         foreach (
             var chain in CheckedChain.AllIn(
                 before.With(changed.Kind, changed.Name, isDeleted ? null : changed),
@@ -90,7 +90,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
                 );
             }
 
-            room -= ShareOfSum(chain.Bytes);
+            room -= SubtractFreeBytes(chain.Bytes);
             if (BoundsCost && room < 0)
             {
                 return SizeLimits.Reject(
@@ -112,5 +112,5 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
         RoutingEntries.Kinds.Contains(kind)
         || kind is ConfigEntryKinds.ServiceDefaults or ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup;
 
-    private static long ShareOfSum(long bytes) => Math.Max(0, bytes - BytesFree);
+    private static long SubtractFreeBytes(long bytes) => Math.Max(0, bytes - BytesFree);
 }

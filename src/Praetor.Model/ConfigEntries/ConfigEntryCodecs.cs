@@ -18,10 +18,10 @@ internal static class ConfigEntryCodecs
     /// <summary>
     /// Encodes the count, the kind, and one record that contains both the config entries and the query metadata.
     /// </summary>
-    public static readonly WireCodec<IndexedConfigEntries> OfKind = InRaw(WriteOfKind, ReadOfKind);
+    public static readonly WireCodec<IndexedConfigEntries> OfKind = InRaw(WriteOneKind, ReadOneKind);
 
     /// <summary>Encodes the count, each config entry preceded by its kind, and the query metadata.</summary>
-    public static readonly WireCodec<IndexedGenericConfigEntries> OfKinds = InRaw(WriteOfKinds, ReadOfKinds);
+    public static readonly WireCodec<IndexedGenericConfigEntries> OfKinds = InRaw(WriteAllKinds, ReadAllKinds);
 
     /// <summary>Wraps a record in a raw string, as Consul does for types with a custom encoder.</summary>
     public static WireCodec<T> Wrapped<T>()
@@ -64,7 +64,7 @@ internal static class ConfigEntryCodecs
         return new ConfigEntryResponse(PlainQueryMeta.ReadMsgPack(ref inner)) { Entry = entry };
     }
 
-    private static void WriteOfKind(ref MsgPackWriter writer, IndexedConfigEntries reply)
+    private static void WriteOneKind(ref MsgPackWriter writer, IndexedConfigEntries reply)
     {
         // The entries take the place of the empty list.
         var record = EncodedRecord
@@ -84,7 +84,7 @@ internal static class ConfigEntryCodecs
         writer.WriteEncoded(record.Encoded[(place + 1)..]);
     }
 
-    private static IndexedConfigEntries ReadOfKind(ref MsgPackReader reader)
+    private static IndexedConfigEntries ReadOneKind(ref MsgPackReader reader)
     {
         var content = reader.ReadRaw();
         var inner = new MsgPackReader(content);
@@ -111,7 +111,7 @@ internal static class ConfigEntryCodecs
         return new IndexedConfigEntries(meta) { Kind = kind, Entries = entries };
     }
 
-    private static void WriteOfKinds(ref MsgPackWriter writer, IndexedGenericConfigEntries reply)
+    private static void WriteAllKinds(ref MsgPackWriter writer, IndexedGenericConfigEntries reply)
     {
         writer.WriteInt64(reply.Entries.Count);
         foreach (var entry in reply.Entries)
@@ -123,7 +123,7 @@ internal static class ConfigEntryCodecs
         new PlainQueryMeta(reply).WriteMsgPack(ref writer);
     }
 
-    private static IndexedGenericConfigEntries ReadOfKinds(ref MsgPackReader reader)
+    private static IndexedGenericConfigEntries ReadAllKinds(ref MsgPackReader reader)
     {
         var content = reader.ReadRaw();
         var inner = new MsgPackReader(content);

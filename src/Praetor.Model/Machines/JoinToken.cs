@@ -13,7 +13,7 @@ public sealed record JoinToken
     public const string Prefix = "praetor1+";
 
     /// <summary>
-    /// The role that its bearer asks for. The servers decide by <see cref="MachineTokens.AccessorOfJoin"/>.
+    /// The role that its bearer asks for. The servers decide by <see cref="MachineTokens.DeriveJoinAccessor"/>.
     /// </summary>
     public required bool IsForServers { get; init; }
 

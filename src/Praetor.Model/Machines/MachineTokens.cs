@@ -20,11 +20,11 @@ public static class MachineTokens
     public static string GetRole(bool isServer) => isServer ? "server" : "client";
 
     /// <summary>The accessor that makes a secret a join token for one role.</summary>
-    public static string AccessorOfJoin(string secret, bool isServer) =>
+    public static string DeriveJoinAccessor(string secret, bool isServer) =>
         UuidText.Derive($"join/{GetRole(isServer)}/{secret}");
 
     /// <summary>Derives the accessor from the node name, so that each name is admitted only once.</summary>
-    public static string AccessorOfMachine(string node) => UuidText.Derive($"machine/{NameCase.Lower(node)}");
+    public static string DeriveAgentAccessor(string node) => UuidText.Derive($"machine/{NameCase.Lower(node)}");
 
     /// <summary>Creates the ACL token that the servers store for a join token.</summary>
     /// <param name="secret">The secret in the token's text.</param>
@@ -34,7 +34,7 @@ public static class MachineTokens
     public static AclToken CreateJoinToken(string secret, bool isServer, GoDuration lifetime, int? count = null) =>
         new()
         {
-            AccessorID = AccessorOfJoin(secret, isServer),
+            AccessorID = DeriveJoinAccessor(secret, isServer),
             SecretID = secret,
             Description = string.Create(
                 CultureInfo.InvariantCulture,
@@ -56,7 +56,7 @@ public static class MachineTokens
     public static AclToken CreateAgentToken(AclNodeIdentity identity, string description) =>
         new()
         {
-            AccessorID = AccessorOfMachine(identity.NodeName),
+            AccessorID = DeriveAgentAccessor(identity.NodeName),
             Description = description,
             Local = true,
             NodeIdentities = [identity],

@@ -22,7 +22,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         var region =
             query.Value("region") is { Length: > 0 } given ? given
             : seams.Environment("AWS_REGION") is { Length: > 0 } set ? set
-            : await RegionOfMachineAsync(cancellationToken);
+            : await ReadHostRegionAsync(cancellationToken);
         var source = new AwsCredentialSource(new AwsTokenService(seams.Network, region), seams.Environment);
         var credentials = query.Value("access_key_id") is { Length: > 0 } id
             ? new AwsCredentials(id, query.Required("secret_access_key"), query.Value("session_token"))
@@ -100,7 +100,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
     }
 
     /// <summary>Reads the region from the metadata service directly, because the SDK would block a thread.</summary>
-    private async Task<string> RegionOfMachineAsync(CancellationToken cancellationToken)
+    private async Task<string> ReadHostRegionAsync(CancellationToken cancellationToken)
     {
         using var forToken = new HttpRequestMessage(HttpMethod.Put, Metadata + "api/token");
         forToken.Headers.Add("X-aws-ec2-metadata-token-ttl-seconds", "60");

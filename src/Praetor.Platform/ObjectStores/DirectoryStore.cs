@@ -105,7 +105,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
         {
             if (
                 name.EndsWith(Unfinished, StringComparison.Ordinal)
-                && BackupName.TimeOfAnyFile(name[..^Unfinished.Length]) < begunBefore
+                && BackupName.ParseAnyFileTime(name[..^Unfinished.Length]) < begunBefore
             )
             {
                 await DeleteAsync(name, cancellationToken);

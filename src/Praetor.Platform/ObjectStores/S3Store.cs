@@ -89,7 +89,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
                 {
                     if (
                         upload.Key.StartsWith(prefix, StringComparison.Ordinal)
-                        && BackupName.TimeOfAnyFile(upload.Key[prefix.Length..]) < begunBefore
+                        && BackupName.ParseAnyFileTime(upload.Key[prefix.Length..]) < begunBefore
                     )
                     {
                         await s3.AbortMultipartUploadAsync(

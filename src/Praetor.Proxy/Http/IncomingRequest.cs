@@ -51,7 +51,7 @@ internal static class IncomingRequest
         };
         var rejection =
             TakeVersion(call)
-            ?? RejectionOfHead(request, call.Request)
+            ?? ValidateHead(request, call.Request)
             ?? TakeUpgrade(call, tunnel)
             ?? TakeValues(request.Headers)
             ?? TakeHeaders(call)
@@ -102,7 +102,7 @@ internal static class IncomingRequest
         return null;
     }
 
-    private static LocalReply? RejectionOfHead(HttpRequest request, RequestAttributes attributes)
+    private static LocalReply? ValidateHead(HttpRequest request, RequestAttributes attributes)
     {
         if (!Methods.Contains(attributes.Method))
         {

@@ -38,7 +38,7 @@ internal static class ClientHello
         }
 
         await stream.ReadExactlyAsync(bytes.AsMemory(count), cancellationToken);
-        await ExtendAsync(LengthOfLastRecord(bytes, MessageHeadLength));
+        await ExtendAsync(MeasureLastRecord(bytes, MessageHeadLength));
         var announced = BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(HeadLength)) & 0xffffff;
         if (announced > HelloLengthMax)
         {
@@ -48,7 +48,7 @@ internal static class ClientHello
         for (var missing = HeadLength + MessageHeadLength + announced - bytes.Length; missing > 0; )
         {
             await ExtendAsync(HeadLength);
-            var length = LengthOfLastRecord(bytes, 1);
+            var length = MeasureLastRecord(bytes, 1);
             await ExtendAsync(length);
             missing -= length;
         }
@@ -89,7 +89,7 @@ internal static class ClientHello
         }
     }
 
-    private static int LengthOfLastRecord(byte[] bytes, int lengthMin) =>
+    private static int MeasureLastRecord(byte[] bytes, int lengthMin) =>
         bytes[^HeadLength] == Handshake
         && BinaryPrimitives.ReadUInt16BigEndian(bytes.AsSpan(^2)) is var length and <= RecordLengthMax
         && length >= lengthMin

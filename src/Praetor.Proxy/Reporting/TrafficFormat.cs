@@ -102,13 +102,13 @@ internal sealed partial class TrafficFormat
             "DOWNSTREAM_LOCAL_URI_SAN" => static it => NullIfEmpty(it.Downstream.Chain?.Tls?.OwnUri),
             "REQUESTED_SERVER_NAME" => static it => NullIfEmpty(it.Downstream.ServerName),
             "HOSTNAME" => static _ => Dns.GetHostName(),
-            _ => ValueOfCall(name, argument.ToLowerInvariant().Split('?')) is var ofCall && ofCall is not null
+            _ => CompileCallOperator(name, argument.ToLowerInvariant().Split('?')) is var ofCall && ofCall is not null
                 ? it => it is HttpCall call ? ofCall(call) : null
                 : static _ => null,
         };
 
     /// <param name="fields">Header names. The first header that is present is used.</param>
-    private static Func<HttpCall, object?>? ValueOfCall(string name, string[] fields) =>
+    private static Func<HttpCall, object?>? CompileCallOperator(string name, string[] fields) =>
         name switch
         {
             "REQ" => call => fields.Select(call.Request.Header).OfType<string>().FirstOrDefault(),

@@ -4,7 +4,7 @@ using System.Threading.Channels;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Queries;
 using Praetor.RestClient;
-using Praetor.RestClient.Watches;
+using Praetor.RestClient.ChangeStreams;
 
 namespace Praetor.Renderer.Consul;
 

@@ -141,7 +141,7 @@ internal sealed partial class BackupPlanHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        servers.RejectionOfSettings()
+        servers.ValidateSettingsWrite()
         ?? await proposals.WriteBetweenRestoresAsync(command, caller.Author, cancellationToken)
         ?? RpcResult.Success(EmptyReply.Empty);
 

@@ -98,7 +98,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                 var isOwn = request.PeerName.Length == 0;
                 var own =
                     !isOwn ? new(0, [])
-                    : request.UseServiceKind ? view.InstancesOfKind(watch, request.ServiceKind)
+                    : request.UseServiceKind ? view.ListInstancesByKind(watch, request.ServiceKind)
                     : view.AllInstances(watch, peer: "");
                 var isWhole = isOwn && !request.NodesOnly;
                 var imported =

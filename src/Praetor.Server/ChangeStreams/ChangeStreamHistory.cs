@@ -189,7 +189,7 @@ internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, Ti
             return;
         }
 
-        var weight = FeedWeight.Estimate(changes);
+        var weight = WriteWeight.Estimate(changes);
         lock (_gate)
         {
             AppendLocked(Instances, index, changes, weight);
@@ -206,7 +206,7 @@ internal sealed class ChangeStreamHistory(StateStore store, long memoryBytes, Ti
         StateChange? whole
     )
     {
-        var weight = FeedWeight.Measure(changes);
+        var weight = WriteWeight.Measure(changes);
         lock (_gate)
         {
             AppendLocked(Entries, index, changes, weight);

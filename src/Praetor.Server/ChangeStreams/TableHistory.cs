@@ -84,7 +84,7 @@ internal sealed class TableHistory<T>
 }
 
 /// <summary>The writes of one log entry to one table. Any thread may use it.</summary>
-/// <param name="weight">The sum of <see cref="FeedWeight"/> over all earlier log entries.</param>
+/// <param name="weight">The sum of <see cref="Subscriptions.WriteWeight"/> over all earlier log entries.</param>
 /// <param name="unixSeconds">When the leader appended the log entry.</param>
 internal sealed class HistoryEntry<T>(ulong index, long weight, long unixSeconds, IReadOnlyList<RecordWrite<T>> writes)
     where T : class

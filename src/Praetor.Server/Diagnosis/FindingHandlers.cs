@@ -140,7 +140,7 @@ internal sealed class FindingHandlers(
             events,
             canRead: service => permissions.CanReadService(service),
             time.GetUtcNow(),
-            isAdmitted: node => view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
+            isAdmitted: node => view.AclTokenByAccessor(MachineTokens.DeriveAgentAccessor(node)) is not null
         );
         var losses = LostServices
             .In(events, service => view.CheckServiceNodes(null, service, peer: "").Value.Count > 0)

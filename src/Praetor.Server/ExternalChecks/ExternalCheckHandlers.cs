@@ -93,7 +93,7 @@ internal sealed class ExternalCheckHandlers(
         };
 
         // A member that claims to be an old server must not keep the operator from stopping the probes.
-        return (ExternalCatalog.IsOn(store.View()) ? null : servers.RejectionOfSettings())
+        return (ExternalCatalog.IsOn(store.View()) ? null : servers.ValidateSettingsWrite())
             ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
     }
 }

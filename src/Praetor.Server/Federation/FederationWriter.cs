@@ -53,7 +53,7 @@ internal sealed partial class FederationWriter(
         {
             using var watch = new WatchSet();
             var view = store.View();
-            var gateways = FederationRules.AsStored(view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value);
+            var gateways = FederationRules.AsStored(view.ListInstancesByKind(watch, ServiceKinds.MeshGateway).Value);
             var stored = view.FederationStates(watch).Value.FirstOrDefault(it => it.Datacenter == settings.Datacenter);
             if (FederationRules.IsCurrent(gateways, stored, _written))
             {

@@ -87,7 +87,7 @@ public sealed class GatewayLocator
             new()
             {
                 Datacenter = datacenter,
-                MeshGateways = view.InstancesOfKind(null, ServiceKinds.MeshGateway).Value,
+                MeshGateways = view.ListInstancesByKind(null, ServiceKinds.MeshGateway).Value,
             },
         ];
 

@@ -89,7 +89,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
     private IEnumerable<string> CandidatesFor(GatewayService wildcard) =>
         wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
             ? view.MeshServiceNames()
-            : view.NamesOfKind(null, ServiceKinds.Typical).Value.Concat(view.DestinationNames(null).Value);
+            : view.ListNamesByKind(null, ServiceKinds.Typical).Value.Concat(view.DestinationNames(null).Value);
 
     /// <summary>
     /// Whether a wildcard matches a service. For an ingress gateway, the service must be in the mesh and use the

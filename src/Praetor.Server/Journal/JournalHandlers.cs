@@ -135,7 +135,7 @@ internal sealed class JournalHandlers(
         }
 
         var command = new SystemMetadataRequest { Op = "upsert", Entry = entry };
-        return servers.RejectionOfSettings()
+        return servers.ValidateSettingsWrite()
             ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
     }
 

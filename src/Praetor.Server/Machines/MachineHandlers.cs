@@ -95,7 +95,7 @@ internal sealed partial class MachineHandlers(
     private bool IsAgentToken(string secret, string node) =>
         store.View().AclTokenBySecret(secret) is { } token
         && !token.IsExpired(seams.Time.GetUtcNow())
-        && token.AccessorID == MachineTokens.AccessorOfMachine(node);
+        && token.AccessorID == MachineTokens.DeriveAgentAccessor(node);
 
     private async ValueTask<RpcResult<Admission>> JoinAsync(MachineRequest request)
     {
@@ -190,7 +190,7 @@ internal sealed partial class MachineHandlers(
             );
         }
 
-        if (token.AccessorID != MachineTokens.AccessorOfJoin(request.Token, request.IsServer))
+        if (token.AccessorID != MachineTokens.DeriveJoinAccessor(request.Token, request.IsServer))
         {
             return RpcError.Denied($"this is not a join token for {MachineTokens.GetRole(request.IsServer)}s");
         }
@@ -215,7 +215,7 @@ internal sealed partial class MachineHandlers(
         var members = ListMembers(node);
         var registered = view.FindNodeByName(node, peer: "");
         if (
-            view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
+            view.AclTokenByAccessor(MachineTokens.DeriveAgentAccessor(node)) is not null
             || ((registered is not null || members.Count > 0) && !IsOwnNode(request, members, registered))
         )
         {

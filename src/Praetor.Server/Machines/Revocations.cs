@@ -76,9 +76,9 @@ internal sealed partial class Revocations(
     private static string DeriveKey(string secret) => KeyPrefix + UuidText.Derive($"revoked/{secret}");
 
     private static bool ObtainsGossipKey(AclToken token) =>
-        token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: false)
-        || token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: true)
-        || (token.NodeIdentities ?? []).Any(it => token.AccessorID == MachineTokens.AccessorOfMachine(it.NodeName));
+        token.AccessorID == MachineTokens.DeriveJoinAccessor(token.SecretID, isServer: false)
+        || token.AccessorID == MachineTokens.DeriveJoinAccessor(token.SecretID, isServer: true)
+        || (token.NodeIdentities ?? []).Any(it => token.AccessorID == MachineTokens.DeriveAgentAccessor(it.NodeName));
 
     [LoggerMessage(
         EventId = 5987,

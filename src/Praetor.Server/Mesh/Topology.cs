@@ -69,7 +69,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         );
         var downstreams = BuildSide(
             pairs.Where(it => targeting.Contains(it.To)).Select(static it => it.From),
-            Read(view.NamesOfKind(watch, ServiceKinds.Typical)).Where(name => mesh[name].Any(NeedsNoUpstreams)),
+            Read(view.ListNamesByKind(watch, ServiceKinds.Typical)).Where(name => mesh[name].Any(NeedsNoUpstreams)),
             toDownstream,
             permissions
         );

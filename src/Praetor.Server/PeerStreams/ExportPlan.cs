@@ -36,7 +36,7 @@ internal sealed class ExportPlan
             return;
         }
 
-        _gateways = view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value;
+        _gateways = view.ListInstancesByKind(watch, ServiceKinds.MeshGateway).Value;
         var domain = SpiffeId.GetTrustDomain(cluster);
         foreach (var name in meshNames)
         {

@@ -59,7 +59,9 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
         view.ServiceNamesIndex(watch);
         var hasWildcard = listed.Contains(Wildcard);
-        var names = Sorted(hasWildcard ? listed.Concat(view.NamesOfKind(watch, ServiceKinds.Typical).Value) : listed);
+        var names = Sorted(
+            hasWildcard ? listed.Concat(view.ListNamesByKind(watch, ServiceKinds.Typical).Value) : listed
+        );
         var candidates = hasWildcard ? Sorted(names.Concat(Routed.Order(StringComparer.Ordinal))) : names;
         return new(names, candidates.FindAll(IsForMesh));
     }

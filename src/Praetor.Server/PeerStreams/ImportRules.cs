@@ -119,7 +119,7 @@ internal static class ImportRules
             return $"a trust bundle needs 1 to {SizeLimits.Peers.Roots} root certificates";
         }
 
-        if (RootsOfOwner(bundle, view) is { } owned && bundle.RootPems.Any(root => !owned.Contains(root.Trim())))
+        if (FindOwnerRoots(bundle, view) is { } owned && bundle.RootPems.Any(root => !owned.Contains(root.Trim())))
         {
             return "the trust domain belongs to this cluster or to another peer, but the root certificates differ";
         }
@@ -235,7 +235,7 @@ internal static class ImportRules
     /// domain. Proxies trust a bundle's roots for every identity in its domain. A domain therefore belongs to this
     /// cluster or to the peer that has had it longest, and other peerings may only repeat the owner's roots.
     /// </summary>
-    private static HashSet<string>? RootsOfOwner(PeeringTrustBundle bundle, StateView view)
+    private static HashSet<string>? FindOwnerRoots(PeeringTrustBundle bundle, StateView view)
     {
         if (view.CARoots(null) is var own && NameCase.Same(own.TrustDomain, bundle.TrustDomain))
         {

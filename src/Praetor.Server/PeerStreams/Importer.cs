@@ -97,7 +97,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         CancellationToken cancellationToken
     )
     {
-        var (listed, stored) = (names.ToHashSet(NameCase.Comparer), parts.Store.View().NamesOfPeer(peering.Name));
+        var (listed, stored) = (names.ToHashSet(NameCase.Comparer), parts.Store.View().ListImportedNames(peering.Name));
         await PaceAsync(stored.Count / 64, cancellationToken);
         foreach (var name in stored.Where(it => !ExportedInstances.IsKeptBy(listed, it)))
         {

@@ -113,7 +113,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
             await stream.SendAsync(new PeerTerminated(), CancellationToken.None);
         }
 
-        var secrets = parts.Store.View().SecretsOfPeering(null, peering.Id)?.Stream;
+        var secrets = parts.Store.View().FindPeeringSecrets(null, peering.Id)?.Stream;
         if (GetRejection(peering, secrets, open) is { } rejection)
         {
             NoteRejection(peering, rejection, term);

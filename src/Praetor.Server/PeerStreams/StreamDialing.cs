@@ -103,7 +103,7 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
     private string? FindSecret(string id, WatchSet? watch)
     {
         var view = parts.Store.View();
-        var (peering, secret) = (view.PeeringById(watch, id).Value, view.SecretsOfPeering(watch, id)?.Stream?.Active);
+        var (peering, secret) = (view.PeeringById(watch, id).Value, view.FindPeeringSecrets(watch, id)?.Stream?.Active);
         return peering is { IsActive: true, IsDialer: true } && secret is { Length: > 0 } ? secret : null;
     }
 

@@ -73,7 +73,7 @@ internal static class PeerAddresses
 
     private static List<string> Gateways(StateView view, WatchSet? watch, bool isWan) =>
         [
-            .. from gateway in view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value
+            .. from gateway in view.ListInstancesByKind(watch, ServiceKinds.MeshGateway).Value
             let address = InstanceAddress.Get(gateway, isRemote: isWan)
             select HostPort.Join(address.Host, address.Port),
         ];

@@ -148,7 +148,7 @@ internal sealed partial class PeeringTokenHandlers(
         }
 
         var view = store.View();
-        var offered = view.SecretsOfPeering(null, request.PeerID)?.Establishment?.Secret;
+        var offered = view.FindPeeringSecrets(null, request.PeerID)?.Establishment?.Secret;
         if (
             !SecretText.Matches(request.EstablishmentSecret, offered)
             || view.PeeringById(null, request.PeerID).Value is not { IsActive: true } peering

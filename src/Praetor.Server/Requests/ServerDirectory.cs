@@ -94,7 +94,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
         LogReaders().Any(static known => known.Server.Version is { } version && version < FeatureFlags.KnownSince);
 
     /// <summary>Why a setting cannot be stored in the system metadata now; null if it can.</summary>
-    public RpcError? RejectionOfSettings() =>
+    public RpcError? ValidateSettingsWrite() =>
         HasServerWithoutFeatures()
             ? RpcError.Invalid(
                 $"the cluster cannot store this setting while it has a server older than Consul {FeatureFlags.KnownSince}. Upgrade that server, or use the configuration files"

@@ -73,10 +73,10 @@ internal sealed class GatewayChanges
                     : new InstanceChange(write.Before!, IsGone: true)
             ),
             ({ } old, null) => _state
-                .Before.InstancesOfGateway(old)
+                .Before.ListTerminatingInstances(old)
                 .Select(static it => new InstanceChange(it, IsGone: true)),
             (null, { } present) => _state
-                .After.InstancesOfGateway(present)
+                .After.ListTerminatingInstances(present)
                 .Select(static it => new InstanceChange(it, IsGone: false)),
             _ => [],
         };

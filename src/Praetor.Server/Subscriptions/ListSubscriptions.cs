@@ -69,7 +69,7 @@ internal sealed class ListSubscriptions(
                 caller,
                 static (view, watch, permissions) =>
                 {
-                    var (index, names) = view.NamesOfKind(watch, ServiceKinds.Typical);
+                    var (index, names) = view.ListNamesByKind(watch, ServiceKinds.Typical);
                     return new IndexedServiceList
                     {
                         Index = index,

@@ -140,7 +140,7 @@ internal sealed record FeedSnapshot(
 );
 
 /// <summary>The place in a feed after a log entry that changed instances of its subject.</summary>
-/// <param name="weight">The sum of <see cref="FeedWeight"/> over all feeds, up to and including this log entry.</param>
+/// <param name="weight">The sum of <see cref="WriteWeight"/> over all feeds, up to and including this log entry.</param>
 /// <param name="index">The log entry's index.</param>
 /// <param name="version">The first version of the state that has the changes.</param>
 internal sealed class FeedEntry(long weight, ulong index, StateVersion version)

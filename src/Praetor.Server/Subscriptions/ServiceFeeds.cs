@@ -140,9 +140,9 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
             // A deleted instance counts among those that are gone.
             followed.RemoveAll(static write => write.After is null);
             AddWeightLocked(
-                FeedWeight.Estimate(followed)
-                    + FeedWeight.EstimateGone(concerned.Values)
-                    + ((long)FeedWeight.ChangeBytes * linked)
+                WriteWeight.Estimate(followed)
+                    + WriteWeight.EstimateGone(concerned.Values)
+                    + ((long)WriteWeight.ChangeBytes * linked)
             );
             foreach (var (feed, its) in concerned)
             {

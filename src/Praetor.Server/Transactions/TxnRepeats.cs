@@ -40,12 +40,12 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
             return null;
         }
 
-        if ((ExcessOfListings() ?? ExcessOfKeys()) is { } ofKeys)
+        if ((FindExcessiveListing() ?? FindExcessiveKeyRead()) is { } ofKeys)
         {
             return new TxnError { OpIndex = ofKeys, What = "Transaction reads the same keys too often" };
         }
 
-        if (ExcessOfRecords() is { } ofRecords)
+        if (FindExcessiveRecordRead() is { } ofRecords)
         {
             return new TxnError { OpIndex = ofRecords, What = "Transaction reads the same records too often" };
         }
@@ -53,7 +53,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
         return null;
     }
 
-    private int? ExcessOfListings()
+    private int? FindExcessiveListing()
     {
         // A transaction that only reads lists each prefix once. The state machine lists it for each operation.
         var trees = Reads().Where(static it => it.IsTree);
@@ -84,7 +84,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
             .OrderBy(static it => it.Key)
             .ThenByDescending(static it => it.IsTree);
 
-    private int? ExcessOfKeys()
+    private int? FindExcessiveKeyRead()
     {
         Read? first = null;
         var isFirstMeasured = false;
@@ -123,7 +123,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
         return stored.Concat(written).Sum(static it => (long)EntryBytes + it.Key.Length + (it.Value?.Length ?? 0));
     }
 
-    private int? ExcessOfRecords()
+    private int? FindExcessiveRecordRead()
     {
         var uses = operations.Select(ClassifyUse).OfType<RecordUse>().ToList();
 
@@ -132,7 +132,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
             MeasureLongest(
                 uses.Where(static it => it.Verb is TxnVerb.Set or TxnVerb.Cas)
                     .Select(static it => it.Sent)
-                    .Concat(ServicesOfWrittenChecks(uses))
+                    .Concat(ListServicesForWrittenChecks(uses))
             )
         );
         foreach (var same in uses.GroupBy(static it => it.Name, NameCase.Comparer))
@@ -156,7 +156,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
     }
 
     /// <summary>A written check takes the name and the tags of its service.</summary>
-    private IEnumerable<TxnResult> ServicesOfWrittenChecks(List<RecordUse> uses) =>
+    private IEnumerable<TxnResult> ListServicesForWrittenChecks(List<RecordUse> uses) =>
         uses.Select(static it => it.Verb is TxnVerb.Set or TxnVerb.Cas ? it.Sent.Check : null)
             .Select(check => check is null ? null : view.FindService(check.Node, check.ServiceID, peer: ""))
             .Distinct<NodeService?>(ReferenceEqualityComparer.Instance)

@@ -54,7 +54,7 @@ internal sealed partial class VersionGate(
         _entrance.Release();
         try
         {
-            return FindRejection(command, features) ?? await propose();
+            return ValidateVersion(command, features) ?? await propose();
         }
         finally
         {
@@ -119,7 +119,7 @@ internal sealed partial class VersionGate(
         return Proposals.ToError(outcome);
     }
 
-    private RpcError? FindRejection(object command, UsedFeatures features)
+    private RpcError? ValidateVersion(object command, UsedFeatures features)
     {
         if (!raft.ServesNewest)
         {

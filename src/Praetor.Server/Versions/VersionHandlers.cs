@@ -75,7 +75,7 @@ internal sealed class VersionHandlers(
         }
 
         var error = request.IsHeld
-            ? directory.RejectionOfSettings()
+            ? directory.ValidateSettingsWrite()
                 ?? await changes.HoldAsync(request.Version, MaySeeAllRecords(caller), cancellationToken)
                 ?? await SnapshotEverywhereAsync(request.Token)
             : await changes.ReleaseAsync(cancellationToken);

@@ -131,9 +131,9 @@ public sealed partial class StateTransaction
         return check;
     }
 
-    private List<HealthCheck> ChecksOfNode(string node, string peer) =>
+    private List<HealthCheck> ListChecksOnNode(string node, string peer) =>
         StateView.ToList(Schema.Checks.Prefix(_store, Keys.Create(peer, node)));
 
-    private List<HealthCheck> ChecksOfService(string node, string service, string peer) =>
+    private List<HealthCheck> ListChecksForService(string node, string service, string peer) =>
         StateView.ToList(Schema.ChecksByService.Prefix(_store, Keys.Create(peer, node, service)));
 }

@@ -54,7 +54,7 @@ public sealed partial class StateTransaction
         if (JoinLater(node, service: null, peer))
         {
             Instances.ForgetNodeChecks(_store, node, peer);
-            ServicesOfNode(node, peer).ForEach(record => MoveIndexes(record.Service));
+            ListServicesOnNode(node, peer).ForEach(record => MoveIndexes(record.Service));
         }
     }
 

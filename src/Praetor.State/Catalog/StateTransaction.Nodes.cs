@@ -68,12 +68,12 @@ public sealed partial class StateTransaction
             return;
         }
 
-        foreach (var service in ServicesOfNode(name, peer))
+        foreach (var service in ListServicesOnNode(name, peer))
         {
             DeleteService(name, service.Service.ID, peer);
         }
 
-        foreach (var check in ChecksOfNode(name, peer))
+        foreach (var check in ListChecksOnNode(name, peer))
         {
             RemoveCheck(name, check.CheckID, peer);
         }

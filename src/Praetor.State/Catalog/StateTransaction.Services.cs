@@ -112,7 +112,7 @@ public sealed partial class StateTransaction
             return;
         }
 
-        foreach (var check in ChecksOfService(node, id, peer))
+        foreach (var check in ListChecksForService(node, id, peer))
         {
             RemoveCheck(node, check.CheckID, peer);
         }
@@ -156,7 +156,7 @@ public sealed partial class StateTransaction
     private static byte[] InstanceKey(ServiceRecord record) =>
         Keys.Create(record.Service.PeerName, record.Service.Service, record.Node, record.Service.ID);
 
-    private List<ServiceRecord> ServicesOfNode(string node, string peer) =>
+    private List<ServiceRecord> ListServicesOnNode(string node, string peer) =>
         StateView.ToList(Schema.Services.Prefix(_store, Keys.Create(peer, node)));
 
     /// <summary>Advances the indexes of a service name that has lost an instance, possibly its last.</summary>

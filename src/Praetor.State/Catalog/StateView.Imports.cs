@@ -7,7 +7,7 @@ namespace Praetor.State;
 public sealed partial class StateView
 {
     /// <summary>The names of all services that are imported from a peer, those of proxies among them.</summary>
-    public IReadOnlyList<string> NamesOfPeer(string peer) =>
+    public IReadOnlyList<string> ListImportedNames(string peer) =>
         [
             .. ToList(Schema.KindNames.Prefix(_view, Keys.Create(peer)))
                 .Select(static it => it.Name)

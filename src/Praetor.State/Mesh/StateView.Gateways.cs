@@ -41,7 +41,7 @@ public sealed partial class StateView
     /// <summary>
     /// The instances of a terminating gateway, without instances of other kinds that have the same name.
     /// </summary>
-    public IEnumerable<CheckServiceNode> InstancesOfGateway(ConfigEntry gateway) =>
+    public IEnumerable<CheckServiceNode> ListTerminatingInstances(ConfigEntry gateway) =>
         CheckServiceNodes(null, gateway.Name, peer: "")
             .Value.Where(static it => it.Service?.Kind == ServiceKinds.TerminatingGateway);
 
@@ -60,7 +60,7 @@ public sealed partial class StateView
         foreach (var gateway in gateways.Where(it => IsLinked(it, service)))
         {
             index = Math.Max(index, CheckServiceNodes(watch, gateway.Name, peer: "").Index);
-            instances.AddRange(InstancesOfGateway(gateway));
+            instances.AddRange(ListTerminatingInstances(gateway));
         }
 
         return new(index, instances);

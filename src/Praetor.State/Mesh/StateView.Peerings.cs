@@ -44,7 +44,7 @@ public sealed partial class StateView
     }
 
     /// <summary>The secrets of the peering with the ID; null if it has none. They have no index.</summary>
-    public PeeringSecrets? SecretsOfPeering(WatchSet? watch, string id)
+    public PeeringSecrets? FindPeeringSecrets(WatchSet? watch, string id)
     {
         var key = Keys.Create(id);
         watch?.AddKey(this, Schema.PeeringSecrets.Tree, key);

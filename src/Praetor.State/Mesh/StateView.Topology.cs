@@ -21,7 +21,7 @@ public sealed partial class StateView
     );
 
     /// <summary>The names of the local services of a kind, sorted without regard to case.</summary>
-    public Indexed<IReadOnlyList<string>> NamesOfKind(WatchSet? watch, string kind)
+    public Indexed<IReadOnlyList<string>> ListNamesByKind(WatchSet? watch, string kind)
     {
         WatchIndex(watch, IndexTable.ForKindNames(kind));
         var names = ToList(Schema.KindNames.Prefix(_view, Keys.Create(""))).Where(it => it.Kind == kind);
@@ -31,14 +31,14 @@ public sealed partial class StateView
     /// <summary>
     /// The instances of our own services of a kind, by service, node and ID. Changes of other kinds wake no query.
     /// </summary>
-    public Indexed<IReadOnlyList<CheckServiceNode>> InstancesOfKind(WatchSet? watch, string kind)
+    public Indexed<IReadOnlyList<CheckServiceNode>> ListInstancesByKind(WatchSet? watch, string kind)
     {
         var changes = IndexTable.Scoped(IndexTable.ForKind(kind), peer: "");
         WatchIndex(watch, changes);
 
         // Watch each name too. An instance that changes its kind advances only the indexes of its new kind, its name
         // and the service table.
-        var instances = NamesOfKind(null, kind)
+        var instances = ListNamesByKind(null, kind)
             .Value.SelectMany(name => CheckServiceNodes(watch, name, peer: "").Value);
         return new(
             IndexTable.Max(_view, changes, IndexTable.Scoped(IndexTable.Services, peer: "")),

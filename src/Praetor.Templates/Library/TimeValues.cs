@@ -155,14 +155,14 @@ public static class TimeValues
 
     private static void AddDurationMethods()
     {
-        AddOfDuration("String", static it => new GoDuration(it).ToString());
-        AddOfDuration("Nanoseconds", static it => it);
-        AddOfDuration("Microseconds", static it => it / 1_000);
-        AddOfDuration("Milliseconds", static it => it / 1_000_000);
-        AddOfDuration("Seconds", static it => InUnits(it, Moment.Second));
-        AddOfDuration("Minutes", static it => InUnits(it, 60 * Moment.Second));
-        AddOfDuration("Hours", static it => InUnits(it, 3600 * Moment.Second));
-        AddOfDuration("Abs", static it => ToDuration(long.CreateSaturating(Int128.Abs(it))));
+        AddDurationMethod("String", static it => new GoDuration(it).ToString());
+        AddDurationMethod("Nanoseconds", static it => it);
+        AddDurationMethod("Microseconds", static it => it / 1_000);
+        AddDurationMethod("Milliseconds", static it => it / 1_000_000);
+        AddDurationMethod("Seconds", static it => InUnits(it, Moment.Second));
+        AddDurationMethod("Minutes", static it => InUnits(it, 60 * Moment.Second));
+        AddDurationMethod("Hours", static it => InUnits(it, 3600 * Moment.Second));
+        AddDurationMethod("Abs", static it => ToDuration(long.CreateSaturating(Int128.Abs(it))));
         DurationType
             .Methods?.Add(
                 new TemplateFunction(
@@ -200,6 +200,6 @@ public static class TimeValues
     private static void Add(string name, GoType[] parameters, Func<Moment, object?[], object> body) =>
         TimeType.Methods?.Add(new TemplateFunction(name, parameters, (_, all) => body(ToMoment(all[0]), all)));
 
-    private static void AddOfDuration(string name, Func<long, object> body) =>
+    private static void AddDurationMethod(string name, Func<long, object> body) =>
         DurationType.Methods?.Add(new TemplateFunction(name, [], (_, all) => body(ToInteger(all[0]))));
 }

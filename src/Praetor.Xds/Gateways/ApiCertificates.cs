@@ -59,7 +59,11 @@ internal sealed class ApiCertificates(
             [
                 (only.Name, BuildChain(inline is [{ } entry] ? CreateContext(entry) : CreateContext(files))),
             ],
-            _ => [.. ByName(inline), ("default", BuildChain(files.Count > 0 ? CreateContext(files) : ContextOfLeaf()))],
+            _ =>
+            [
+                .. ByName(inline),
+                ("default", BuildChain(files.Count > 0 ? CreateContext(files) : BuildLeafContext())),
+            ],
         };
     }
 
@@ -127,7 +131,7 @@ internal sealed class ApiCertificates(
         return common;
     }
 
-    private CommonTlsContext ContextOfLeaf() =>
+    private CommonTlsContext BuildLeafContext() =>
         MeshIdentity.Find(context, frontend.Gateway.Name)?.BuildContext(Parameters())
         ?? throw new RenderException("the gateway has no leaf certificate");
 

@@ -58,7 +58,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         var isAnyHealthy = instances?.Any(IsHealthy) == true;
         if (isKnown && !MayBeEmpty && (!isAnyHealthy || called is []))
         {
-            context.Note(NoteOfNoEndpoint(hasInstances: instances is not [], isAnyHealthy));
+            context.Note(DescribeMissingEndpoints(hasInstances: instances is not [], isAnyHealthy));
         }
 
         var endpoints = new List<(int Distance, LbEndpoint Endpoint)>();
@@ -93,7 +93,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         };
     }
 
-    private string NoteOfNoEndpoint(bool hasInstances, bool isAnyHealthy)
+    private string DescribeMissingEndpoints(bool hasInstances, bool isAnyHealthy)
     {
         if (hasInstances)
         {

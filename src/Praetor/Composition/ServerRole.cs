@@ -126,7 +126,7 @@ internal sealed class ServerRole : IAgentRole
         );
         _grpcCalls = calls with { Source = "grpc" };
         Queue = FairQueue.CreateForProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null);
-        _grpcServer = new GrpcServer(ServicesOfPort(config), Queue, TimeProvider.System, loggers, meters);
+        _grpcServer = new GrpcServer(CreatePortServices(config), Queue, TimeProvider.System, loggers, meters);
         _port = new ServerPort(
             BuildPortOptions(config, calls, tls, loggers, meters),
             TimeProvider.System,
@@ -294,7 +294,7 @@ internal sealed class ServerRole : IAgentRole
             Meters = meters,
         };
 
-    private IEnumerable<IGrpcService> ServicesOfPort(AgentConfig config) =>
+    private IEnumerable<IGrpcService> CreatePortServices(AgentConfig config) =>
         ServerPortServices
             .Create(
                 _grpcCalls,

@@ -66,7 +66,7 @@ internal static class ClusterRestore
         // exhausted token could obtain the CA's private key again.
         foreach (var token in await client.Acl.Tokens.ListAsync(new(), cancellationToken))
         {
-            if (token.AccessorID == MachineTokens.AccessorOfJoin(token.SecretID, isServer: true))
+            if (token.AccessorID == MachineTokens.DeriveJoinAccessor(token.SecretID, isServer: true))
             {
                 await client.Acl.Tokens.DeleteAsync(token.AccessorID, cancellationToken);
             }
@@ -78,7 +78,7 @@ internal static class ClusterRestore
             await client.Catalog.DeregisterAsync(new() { Node = name }, cancellationToken);
         }
 
-        if (await client.Acl.FindTokenAsync(MachineTokens.AccessorOfMachine(node), cancellationToken) is not null)
+        if (await client.Acl.FindTokenAsync(MachineTokens.DeriveAgentAccessor(node), cancellationToken) is not null)
         {
             throw new CommandException(
                 $"Another node in the backup has the name {node}. Choose another name with -node."

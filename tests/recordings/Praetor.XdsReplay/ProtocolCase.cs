@@ -79,7 +79,8 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
             : Task.CompletedTask
         );
         return step["dnsNames"] is not null ? await ValidateTlsAsync(step, agent)
-            : name.Length == 0 ? (step["end"] is { } other ? Validate(other, await StateOfTheWorldAsync(agent)) : null)
+            : name.Length == 0
+                ? (step["end"] is { } other ? Validate(other, await RequestStateOfTheWorldAsync(agent)) : null)
             : step["recv"] is not null ? await GetResponseFaultAsync(step, name)
             : step["silence"] is not null ? await GetSilenceFaultAsync(name, at)
             : step["end"] is { } end ? await GetEndFaultAsync(end, name, at)
@@ -179,7 +180,7 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
         : (int?)status?.StatusCode == (int)end["code"]! && status?.Detail == end["message"]!.ToString() ? null
         : $"got {status?.ToString() ?? "no end"}";
 
-    private static async Task<Status?> StateOfTheWorldAsync(RunningAgent agent)
+    private static async Task<Status?> RequestStateOfTheWorldAsync(RunningAgent agent)
     {
         using var channel = XdsCall.ChannelTo(agent);
         using var call = new AggregatedDiscoveryService.AggregatedDiscoveryServiceClient(

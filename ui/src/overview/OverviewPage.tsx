@@ -4,7 +4,7 @@ import { LoadedCatalog } from '../catalog/LoadedCatalog';
 import { useSummary } from '../catalog/summary';
 import { Page } from '../design/Page';
 import { Events } from '../journal/Events';
-import { RaftGroup } from '../servers/RaftGroup';
+import { RaftPeers } from '../servers/RaftPeers';
 import { Damage } from './Damage';
 import { useText } from './messages';
 import { ServiceTiles } from './ServiceTiles';
@@ -24,7 +24,7 @@ export function OverviewPage({ dc }: { dc: string }) {
             <Damage dc={dc} summary={summary} />
             <Totals dc={dc} summary={summary} />
             <ServiceTiles dc={dc} summary={summary} />
-            <RaftGroup dc={dc} />
+            <RaftPeers dc={dc} />
             <Events dc={dc} of={{}} title={t.changes} limit={5} />
           </>
         )}

@@ -10,7 +10,7 @@ import { Snapshots } from '../snapshots/Snapshots';
 import { findLeader, listServers, useAutopilot } from './autopilot';
 import { GossipPool } from './GossipPool';
 import { useText } from './messages';
-import { RaftGroup } from './RaftGroup';
+import { RaftPeers } from './RaftPeers';
 
 export function ServersPage({ dc }: { dc: string }) {
   const t = useText();
@@ -22,7 +22,7 @@ export function ServersPage({ dc }: { dc: string }) {
       summary={leader ? t.leads(leader.Name, dc, leader.LastTerm) : dc}
       question={{ http: path`/v1/operator/autopilot/state?dc=${dc}`, dns: dnsQuery(dc, 'service', serversService) }}
     >
-      <RaftGroup dc={dc} />
+      <RaftPeers dc={dc} />
       <div className="columns">
         <RoundTripMap dc={dc} serverNames={listServers(state).map(({ Name }) => Name)} />
         <div className="stack">

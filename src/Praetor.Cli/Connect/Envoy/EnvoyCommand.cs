@@ -134,7 +134,7 @@ internal sealed class EnvoyCommand : ApiCommand
             );
         }
 
-        await WarnOfMissingTokenAsync(context, client, cancellationToken);
+        await WarnAboutMissingTokenAsync(context, client, cancellationToken);
         var service = await choice.FetchAsync(client, id, cancellationToken);
 
         // As in Consul, the kind comes from the registration only with -node-name.
@@ -176,7 +176,7 @@ internal sealed class EnvoyCommand : ApiCommand
         return choice is { Id: not "", GatewayKind: not "", GatewayName: "" } ? choice.GatewayKind : service.Service;
     }
 
-    private static async Task WarnOfMissingTokenAsync(
+    private static async Task WarnAboutMissingTokenAsync(
         CommandContext context,
         ApiClient client,
         CancellationToken cancellationToken

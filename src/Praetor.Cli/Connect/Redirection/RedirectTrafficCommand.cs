@@ -100,7 +100,7 @@ internal sealed class RedirectTrafficCommand : ApiCommand
             keys.Address(ProxyKeys.PrometheusAddress)?.Port,
             keys.Address(ProxyKeys.StatsAddress)?.Port,
             .. (proxy.Expose.Paths ?? []).Select(static path => path.ListenerPort),
-            .. await PortsOfChecksAsync(proxy, client, cancellationToken),
+            .. await ListCheckPortsAsync(proxy, client, cancellationToken),
         ];
         var inbound =
             ushort.TryParse(keys.Text("bind_port"), CultureInfo.InvariantCulture, out var bound) && bound > 0
@@ -124,7 +124,7 @@ internal sealed class RedirectTrafficCommand : ApiCommand
     }
 
     /// <summary>Only an agent exposes checks, so a proxy that is selected with <c>-node-name</c> has none.</summary>
-    private async Task<IEnumerable<int>> PortsOfChecksAsync(
+    private async Task<IEnumerable<int>> ListCheckPortsAsync(
         AgentServiceProxy proxy,
         ApiClient client,
         CancellationToken cancellationToken

@@ -167,8 +167,8 @@ internal sealed class TimeReader(string text)
         {
             ['U', 'T', 'C', ..] => 3,
             ['C', 'h', 'S', 'T', ..] or ['M', 'e', 'S', 'T', ..] or ['W', 'I', 'T', 'A', ..] => 4,
-            ['G', 'M', 'T', ..] => 3 + LengthOfHours(_at + 3),
-            [_, _, _, ..] when capitals == 0 => LengthOfHours(_at),
+            ['G', 'M', 'T', ..] => 3 + MeasureHours(_at + 3),
+            [_, _, _, ..] when capitals == 0 => MeasureHours(_at),
             _ => capitals == 3 || (capitals is 4 or 5 && Rest[capitals - 1] == 'T') ? capitals : 0,
         };
         _zoneName = text.Substring(_at, length);
@@ -176,7 +176,7 @@ internal sealed class TimeReader(string text)
         return length > 0;
     }
 
-    private int LengthOfHours(int at) =>
+    private int MeasureHours(int at) =>
         text.AsSpan(at) is ['+' or '-', ..]
         && Digits(at + 1, int.MaxValue) is var digits
         && GoNumber.ParseDecimal(digits, out var hours) == GoNumberFault.None

@@ -20,10 +20,10 @@ public sealed class LostNodeIdTests
         var id = await File.ReadAllTextAsync(file);
 
         await File.WriteAllTextAsync(file, "damaged");
-        Assert.Contains("node-id does not hold a UUID", await ErrorOfStartAsync(agent), StringComparison.Ordinal);
+        Assert.Contains("node-id does not hold a UUID", await ReadStartErrorAsync(agent), StringComparison.Ordinal);
 
         File.Delete(file);
-        var error = await ErrorOfStartAsync(agent);
+        var error = await ReadStartErrorAsync(agent);
         Assert.DoesNotContain("nhandled", error, StringComparison.Ordinal);
         Assert.Contains($"the data of server {id} at ", error, StringComparison.Ordinal);
 
@@ -32,7 +32,7 @@ public sealed class LostNodeIdTests
         Assert.Equal("kept", await agent.Http.GetStringAsync("/v1/kv/a?raw"));
     }
 
-    private static async Task<string> ErrorOfStartAsync(AgentProcess agent)
+    private static async Task<string> ReadStartErrorAsync(AgentProcess agent)
     {
         agent.Start();
         var process = agent.Process;

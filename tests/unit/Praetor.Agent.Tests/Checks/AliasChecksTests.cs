@@ -159,7 +159,7 @@ public sealed class AliasChecksTests
 
     private static ProbeResult ComputeResult(LocalView view, string id, CheckType type) =>
         AliasHealth
-            .ComputeResult(view, id, type, AliasHealth.FailureOfNode(view, static _ => null), static _ => null)
+            .ComputeResult(view, id, type, AliasHealth.FindNodeFailure(view, static _ => null), static _ => null)
             .Result;
 
     private static LocalView With(LocalView view, string id, string serviceId, string status) =>

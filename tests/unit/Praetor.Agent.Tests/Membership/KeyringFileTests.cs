@@ -50,7 +50,7 @@ public sealed class KeyringFileTests
         using var log = new LogRecorder();
         var (ring, _) = Keyring.Create(Bytes(First), []);
 
-        KeyringFile.WarnOfOtherKeys(ring, configured, Path, log.CreateLogger("x"));
+        KeyringFile.WarnAboutOtherKeys(ring, configured, Path, log.CreateLogger("x"));
 
         Assert.Equal(warnings, log.Lines.Count(static it => it.Text.Contains(Path, StringComparison.Ordinal)));
         Assert.DoesNotContain(log.Lines, it => it.Text.Contains(Second, StringComparison.Ordinal));
@@ -67,7 +67,7 @@ public sealed class KeyringFileTests
         using var log = new LogRecorder();
         var config = new ScriptedMachine().Load("-dev", "-hcl", setting).Config!;
 
-        KeyringFile.WarnOfNoKey(
+        KeyringFile.WarnAboutMissingKey(
             hasKey ? Keyring.Create(Bytes(First), []).Ring : null,
             config.Encryption,
             log.CreateLogger("x")

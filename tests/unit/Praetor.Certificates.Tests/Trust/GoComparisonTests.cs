@@ -64,7 +64,7 @@ public sealed class GoComparisonTests
         var rejectedByOpenSsl = 0;
         foreach (var chain in chains)
         {
-            if (await FaultsOfHandshakesAsync(chain) is [var first, var second])
+            if (await CollectHandshakeFaultsAsync(chain) is [var first, var second])
             {
                 // The known difference of docs/internals/certificates.md: OpenSSL has met a wrong signature in a chain
                 // of its own.
@@ -115,7 +115,7 @@ public sealed class GoComparisonTests
     }
 
     /// <summary>Null if an agent would not start with these files, or OpenSSL would not send them.</summary>
-    private static async Task<string?[]?> FaultsOfHandshakesAsync(GoChain chain)
+    private static async Task<string?[]?> CollectHandshakeFaultsAsync(GoChain chain)
     {
         if (CertificateTrust.FromPem(chain.CACertificates) is not { } trust || LoadOwnCertificate(chain) is not { } own)
         {

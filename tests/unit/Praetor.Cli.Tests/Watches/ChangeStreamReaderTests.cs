@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using Praetor.RestClient;
-using Praetor.RestClient.Watches;
+using Praetor.RestClient.ChangeStreams;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Watches;

@@ -147,7 +147,7 @@ public sealed class FaultTests
                 member.Core.Swim.Table.Count,
                 member.Core.Swim.Table.Nodes.Select(node => node.Name).Distinct().Count()
             );
-            Assert.Equal(NodeState.Alive, NodeStateOfSelf(member));
+            Assert.Equal(NodeState.Alive, GetOwnState(member));
             foreach (var node in member.Core.Swim.Table.Nodes)
             {
                 var own = network.Members.Single(it => it.Name == node.Name).Core.Swim.Self.Incarnation;
@@ -158,5 +158,5 @@ public sealed class FaultTests
         }
     }
 
-    private static NodeState NodeStateOfSelf(GossipMember member) => member.Core.Swim.Self.State;
+    private static NodeState GetOwnState(GossipMember member) => member.Core.Swim.Self.State;
 }

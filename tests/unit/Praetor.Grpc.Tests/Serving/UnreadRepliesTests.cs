@@ -41,7 +41,7 @@ public sealed class UnreadRepliesTests : IAsyncDisposable
         for (byte stream = 1; stream < 32; stream += 2)
         {
             await WriteAsync(WindowUpdate, 0, stream, [0, 0, 1, 0]);
-            Assert.Equal(EndStream | EndHeaders, await FlagsOfNextHeadersAsync());
+            Assert.Equal(EndStream | EndHeaders, await ReadNextHeadersFlagsAsync());
         }
 
         await _server.UntilAsync(() => OpenCount < 60);
@@ -67,7 +67,7 @@ public sealed class UnreadRepliesTests : IAsyncDisposable
         await WriteAsync(Headers, EndHeaders, _stream, headers);
         await WriteAsync(Data, EndStream, _stream, EchoServer.Prefix(0));
         _stream += 2;
-        return await FlagsOfNextHeadersAsync() == EndHeaders;
+        return await ReadNextHeadersFlagsAsync() == EndHeaders;
     }
 
     private static byte[] Literal(string name, string value) =>
@@ -79,7 +79,7 @@ public sealed class UnreadRepliesTests : IAsyncDisposable
             _server.Limit
         );
 
-    private async Task<int> FlagsOfNextHeadersAsync()
+    private async Task<int> ReadNextHeadersFlagsAsync()
     {
         var head = new byte[9];
         do

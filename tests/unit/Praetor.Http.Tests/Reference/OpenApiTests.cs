@@ -12,17 +12,17 @@ namespace Praetor.Http.Tests.Reference;
 /// </summary>
 public sealed class OpenApiTests
 {
-    private static readonly JsonSchema Bodies = StrictSchemaOfBodies();
+    private static readonly JsonSchema Bodies = BuildStrictBodySchema();
 
     [Fact]
-    public void Validator_accepts_the_file() => AssertNone(ProblemsOfDocument(OpenApiFile.Text));
+    public void Validator_accepts_the_file() => AssertNone(FindDocumentProblems(OpenApiFile.Text));
 
     [Theory]
     [InlineData("/v1/kv/{key}", "/v1/kv/{other}")]
     [InlineData("schemas/DirEntry", "schemas/Missing")]
     [InlineData("\"operationId\"", "\"operationName\"")]
     public void Validator_rejects_a_damaged_file(string original, string replacement) =>
-        Assert.NotEmpty(ProblemsOfDocument(OpenApiFile.Text.Replace(original, replacement)));
+        Assert.NotEmpty(FindDocumentProblems(OpenApiFile.Text.Replace(original, replacement)));
 
     [Fact]
     public void Recorded_responses_match_their_schemas()
@@ -74,7 +74,7 @@ public sealed class OpenApiTests
     public void Check_accepts_only_declared_fields_types_and_statuses(string schema, string body, bool isValid) =>
         Assert.Equal(isValid, !FindProblems([new Sample("test", schema, JsonNode.Parse(body))]).Any());
 
-    private static IEnumerable<string> ProblemsOfDocument(string text)
+    private static IEnumerable<string> FindDocumentProblems(string text)
     {
         var diagnostic = OpenApiDocument.Parse(text, "json").Diagnostic;
         Assert.NotNull(diagnostic);
@@ -112,7 +112,7 @@ public sealed class OpenApiTests
     /// Builds the schema of a batch, which has the form <c>{"place": {"getKey-200": body}}</c>. The published schemas
     /// allow undeclared fields, so that generated clients work with later releases. This schema rejects such fields.
     /// </summary>
-    private static JsonSchema StrictSchemaOfBodies()
+    private static JsonSchema BuildStrictBodySchema()
     {
         var document = JsonNode.Parse(OpenApiFile.Text.Replace(OpenApiFile.Schemas, "#/$defs/"));
         var objects = document?["components"]?["schemas"]?.DeepClone().AsObject() ?? [];

@@ -48,7 +48,7 @@ public sealed partial class MachineTests
     {
         var node = new RepairedNode { AgentToken = (await JoinAsync(ForClients, "web")).Value.AgentToken };
         var archive = await _server.SaveAsync(Management);
-        await RevokeAsync(MachineTokens.AccessorOfMachine("web"));
+        await RevokeAsync(MachineTokens.DeriveAgentAccessor("web"));
         if (restores)
         {
             await RestoreAsync(archive);

@@ -50,7 +50,7 @@ public sealed partial class MachineTests : IAsyncLifetime
 
         await _server.CallAsync(
             AclMethods.TokenDelete,
-            new() { Token = Management, TokenID = MachineTokens.AccessorOfMachine("new") }
+            new() { Token = Management, TokenID = MachineTokens.DeriveAgentAccessor("new") }
         );
 
         foreach (var token in new[] { own.AgentToken, ForClients, Management, "anonymous", "" })
@@ -67,8 +67,8 @@ public sealed partial class MachineTests : IAsyncLifetime
         var stolen = (await JoinAsync(ForClients, "stolen")).Value;
         var other = (await JoinAsync(ForClients, "other")).Value;
         var archive = await _server.SaveAsync(Management);
-        await RevokeAsync(MachineTokens.AccessorOfMachine("stolen"));
-        await RevokeAsync(MachineTokens.AccessorOfJoin(ForClients, isServer: false));
+        await RevokeAsync(MachineTokens.DeriveAgentAccessor("stolen"));
+        await RevokeAsync(MachineTokens.DeriveJoinAccessor(ForClients, isServer: false));
 
         for (var restores = 0; restores < 2; restores++)
         {
@@ -86,7 +86,7 @@ public sealed partial class MachineTests : IAsyncLifetime
     {
         await JoinAsync(ForClients, "web");
         var earlier = await _server.SaveAsync(Management);
-        await RevokeAsync(MachineTokens.AccessorOfMachine("web"));
+        await RevokeAsync(MachineTokens.DeriveAgentAccessor("web"));
         var successor = (await JoinAsync(ForClients, "web")).Value;
         var later = await _server.SaveAsync(Management);
 
@@ -108,7 +108,7 @@ public sealed partial class MachineTests : IAsyncLifetime
     public async Task Repeated_request_of_a_revoked_node_is_rejected()
     {
         await JoinAsync(ForClients, "stolen", nonce: "n");
-        await RevokeAsync(MachineTokens.AccessorOfMachine("stolen"));
+        await RevokeAsync(MachineTokens.DeriveAgentAccessor("stolen"));
 
         Assert.Matches("was revoked", (await JoinAsync(ForClients, "stolen", nonce: "n")).Error?.Text);
     }
@@ -123,7 +123,7 @@ public sealed partial class MachineTests : IAsyncLifetime
         tags["build"] = "1.7.3:8b4a3d95";
         await _server.Lan.SetTagsAsync(tags, CancellationToken.None);
 
-        await RevokeAsync(MachineTokens.AccessorOfMachine("stolen"));
+        await RevokeAsync(MachineTokens.DeriveAgentAccessor("stolen"));
         await _server.Lan.SetTagsAsync(RunningServer.Tags("dc1"), CancellationToken.None);
         await RestoreAsync(archive);
 
@@ -290,9 +290,9 @@ public sealed partial class MachineTests : IAsyncLifetime
     public async Task Revoking_a_server_does_not_revive_its_used_up_join_token()
     {
         Assert.Null((await JoinAsync(ForServers, "first", true)).Error);
-        await RevokeAsync(MachineTokens.AccessorOfMachine("first"));
+        await RevokeAsync(MachineTokens.DeriveAgentAccessor("first"));
         Assert.Null((await JoinAsync(ForServers, "second", true)).Error);
-        await RevokeAsync(MachineTokens.AccessorOfMachine("second"));
+        await RevokeAsync(MachineTokens.DeriveAgentAccessor("second"));
 
         Assert.Contains("used up", (await JoinAsync(ForServers, "third", true)).Error?.Text, StringComparison.Ordinal);
         Assert.Null((await JoinAsync(ForClients, "third", false)).Error);

@@ -52,7 +52,7 @@ public sealed class ImportPlanTests
         Import("web");
 
         Assert.Equal(["n1"], _store.View().Nodes(null, "b").Value.Select(static it => it.Name));
-        Assert.Equal(["db"], _store.View().NamesOfPeer("b"));
+        Assert.Equal(["db"], _store.View().ListImportedNames("b"));
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class ImportPlanTests
         Import("db", Instance("n1", "db", id: "x") with { Checks = null });
 
         Assert.Empty(_store.View().NodeChecks(null, "n1", "b").Value);
-        Assert.Equal(["db"], _store.View().NamesOfPeer("b"));
+        Assert.Equal(["db"], _store.View().ListImportedNames("b"));
     }
 
     [Fact]

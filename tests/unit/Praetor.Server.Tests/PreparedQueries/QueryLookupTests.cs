@@ -36,16 +36,16 @@ public sealed class QueryLookupTests
     public void Cache_of_compiled_templates_has_a_size_limit()
     {
         Store(1);
-        AllocationsOfFinding(1);
-        Assert.InRange(AllocationsOfFinding(1), 0, CompiledBytesMin);
+        MeasureLookupAllocations(1);
+        Assert.InRange(MeasureLookupAllocations(1), 0, CompiledBytesMin);
 
         for (var number = 2U; number < 40; number++)
         {
             Store(number);
-            AllocationsOfFinding(number);
+            MeasureLookupAllocations(number);
         }
 
-        Assert.InRange(AllocationsOfFinding(1), CompiledBytesMin, long.MaxValue);
+        Assert.InRange(MeasureLookupAllocations(1), CompiledBytesMin, long.MaxValue);
     }
 
     private void Store(uint number)
@@ -66,7 +66,7 @@ public sealed class QueryLookupTests
         transaction.Commit();
     }
 
-    private long AllocationsOfFinding(uint number)
+    private long MeasureLookupAllocations(uint number)
     {
         var before = GC.GetAllocatedBytesForCurrentThread();
         Assert.Null(_lookup.Find(_store.View(), new() { QueryIDOrName = $"q{number}-" }).Error);

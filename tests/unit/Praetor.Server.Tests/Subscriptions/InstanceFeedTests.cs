@@ -58,7 +58,7 @@ public sealed class ServiceFeedsTests
         HealthCheck[] before = [.. Enumerable.Range(0, 1000).Select(static _ => new HealthCheck())];
         HealthCheck[] after = [.. before];
 
-        var weight = FeedWeight.Estimate([
+        var weight = WriteWeight.Estimate([
             .. before.Select(_ => new RecordWrite<CheckServiceNode>(With(before), With(after))),
         ]);
 
@@ -106,7 +106,7 @@ public sealed class ServiceFeedsTests
         string[] tags = [new('t', 100_000)];
         HealthCheck[] checks = [.. Enumerable.Range(0, 50).Select(_ => new HealthCheck { ServiceTags = tags })];
 
-        Assert.InRange(FeedWeight.Estimate([new(new() { Checks = checks }, null)]), 200_000, 400_000);
+        Assert.InRange(WriteWeight.Estimate([new(new() { Checks = checks }, null)]), 200_000, 400_000);
     }
 
     /// <summary>Bug: the newest entry of each idle feed kept its instances, outside of the limit.</summary>

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Praetor.Foundation.Loops;
 using Praetor.RestClient.Requests;
 
-namespace Praetor.RestClient.Watches;
+namespace Praetor.RestClient.ChangeStreams;
 
 /// <summary>Receives one event of a change stream. The JSON is valid only during the call.</summary>
 public delegate void ChangeReceiver(string type, JsonElement fields);

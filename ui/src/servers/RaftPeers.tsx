@@ -8,7 +8,7 @@ import { listServers, useAutopilot } from './autopilot';
 import { useText } from './messages';
 import { ServerTable, Verdict } from './ServerTable';
 
-export function RaftGroup({ dc }: { dc: string }) {
+export function RaftPeers({ dc }: { dc: string }) {
   return useLeader(dc).data === '' ? <WithoutLeader dc={dc} /> : <WithLeader dc={dc} />;
 }
 

@@ -6,7 +6,7 @@ import { binary } from './clusters/setup';
 import { expect, test } from './fixtures';
 import { button, connection, link, row, submit } from './locators';
 
-// Cases from public reports about other consoles. Those about validation are in src/kv/editor/editor.test.ts.
+// Cases from public reports about other web UIs. Those about validation are in src/kv/editor/editor.test.ts.
 
 const reports = (...numbers: number[]) => ({
   annotation: numbers.map((n) => ({ type: 'issue', description: `https://github.com/hashicorp/consul/issues/${n}` })),

@@ -10,7 +10,7 @@ namespace Praetor.Server.Subscriptions;
 /// It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is
 /// looked at once.
 /// </remarks>
-internal static class FeedWeight
+internal static class WriteWeight
 {
     /// <summary>The memory for a feed entry with its task, its lists and one change.</summary>
     public const int ChangeBytes = 512;
