@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
+using Praetor.Consensus.Log;
 using Praetor.Consensus.Tests.Core;
 using Praetor.Consensus.Tests.Log;
 using Praetor.Foundation.Storage;
@@ -47,7 +48,7 @@ public sealed class OldEntriesLoopTests
             {
                 using var open = await LogTesting.OpenAsync(disk);
                 await open.AppendAsync(LogTesting.Entry(1), LogTesting.Entry(2), LogTesting.Entry(3));
-                disk.Corrupt($"raft/log/{Assert.Single(disk.List("raft/log"))}", 100);
+                disk.Corrupt($"raft/log/{Assert.Single(disk.List("raft/log"))}", LogSegment.HeadBytes + 8);
                 var loop = new OldEntriesLoop(open.Log, inbox, bytesMax: 1 << 20, NullLogger.Instance);
                 loop.Read(read);
                 using var stopping = new CancellationTokenSource(TimeSpan.FromSeconds(1), world);

@@ -130,7 +130,8 @@ public sealed class JsonFieldLawTests
             return isNullable ? Outcome.Null : Outcome.Keeps;
         }
 
-        var wanted = GetEmptyForm(type);
+        // Go reads bytes from base64, or from an array of numbers.
+        var wanted = type == typeof(byte[]) && form == "[]" ? form : GetEmptyForm(type);
         if (form != wanted)
         {
             return Outcome.Rejected;
