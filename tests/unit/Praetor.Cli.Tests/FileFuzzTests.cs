@@ -12,6 +12,7 @@ using Praetor.RestClient.Locks;
 using Praetor.RestClient.Watches;
 using Praetor.TestKit.Fuzzing;
 using Xunit;
+using Upstream = Praetor.Cli.Services.NewService.Upstream;
 
 namespace Praetor.Cli.Tests;
 
@@ -73,6 +74,14 @@ public sealed class FileFuzzTests
         DecoderFuzz.Run<JsonException>(
             ["""{"Limit":2,"Holders":{"a1b2":true,"\u00e4":true}}"""u8.ToArray()],
             static bytes => SemaphoreState.Decode(SemaphoreState.Decode(bytes).Encode())
+        );
+
+    [Fact]
+    [FuzzTarget(typeof(Upstream))]
+    public void Decoder_survives_broken_upstreams() =>
+        DecoderFuzz.Run<CommandException>(
+            ["api:9001"u8.ToArray()],
+            static bytes => Upstream.Parse(Encoding.UTF8.GetString(bytes))
         );
 
     [Fact]
