@@ -93,7 +93,7 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         var result = await agent.Server.CallAsync(AclMethods.Logout, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 
     private ValueTask ListAsync(ApiExchange exchange) =>

@@ -14,13 +14,17 @@ namespace Praetor.Http.Agent;
 internal static class AgentRequests
 {
     /// <summary>Decodes the body. If it is invalid, responds with an error and returns null.</summary>
-    public static async ValueTask<T?> DecodeBodyAsync<T>(ApiExchange exchange, ApiSettings settings)
+    public static ValueTask<T?> DecodeBodyAsync<T>(ApiExchange exchange, ApiSettings settings)
+        where T : class, IJsonRecord<T> => DecodeBodyAsync<T>(exchange, settings.BodySizeMax);
+
+    /// <summary>Decodes the body of an endpoint that has its own size limit.</summary>
+    public static async ValueTask<T?> DecodeBodyAsync<T>(ApiExchange exchange, long lengthMax)
         where T : class, IJsonRecord<T>
     {
-        var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
+        var body = await exchange.ReadBodyAsync(lengthMax);
         if (body.Bytes is null)
         {
-            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, lengthMax);
             return null;
         }
 

@@ -46,6 +46,6 @@ internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent
             Command = command,
         };
         var result = await agent.Server.CallAsync(AgentCommandMethods.Submit, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 }

@@ -60,6 +60,6 @@ internal sealed class FindingEndpoints(ApiAgent agent)
         }
 
         var result = await agent.Server.CallAsync(FindingMethods.Dismiss, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 }

@@ -15,6 +15,10 @@ internal static class ErrorResponses
         return exchange.RespondWithErrorAsync(ToStatusCode(error), error);
     }
 
+    /// <summary>Responds to a write with its error, or with the JSON value <c>true</c> if there is none.</summary>
+    public static ValueTask RespondWithErrorOrTrueAsync(this ApiExchange exchange, RpcError? error) =>
+        error is null ? exchange.RespondWithJsonAsync(true) : exchange.RespondWithErrorAsync(error);
+
     /// <summary>
     /// Responds with an error and its code. Status 429 also gets <c>Retry-After</c> (RFC 6585, section 4).
     /// </summary>

@@ -1,12 +1,11 @@
 using System.Globalization;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
-using Praetor.Foundation.Wire;
+using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Journal;
-using Praetor.Model.Json;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Journal;
@@ -116,31 +115,22 @@ internal sealed class JournalEndpoints(ApiAgent agent)
 
     private async ValueTask SetPrefixesAsync(ApiExchange exchange)
     {
-        var body = await exchange.ReadBodyAsync(BodyBytesMax);
-        if (body.Bytes is null)
+        if (await AgentRequests.DecodeBodyAsync<JournalPrefixes>(exchange, BodyBytesMax) is not { } prefixes)
         {
-            await exchange.RespondTooLargeAsync(body, BodyBytesMax);
             return;
         }
 
-        try
+        var request = new JournalPrefixesRequest
         {
-            var request = new JournalPrefixesRequest
-            {
-                Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
-                Token = exchange.Token,
-                Prefixes = GoJson.Decode<JournalPrefixes>(body.Bytes),
-            };
-            await (
-                request.Prefixes.Fault() is { } fault
-                    ? exchange.RespondBadRequestAsync(fault)
-                    : WriteAsync(exchange, JournalMethods.SetPrefixes, request)
-            );
-        }
-        catch (JsonFormatException bad)
-        {
-            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
-        }
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Prefixes = prefixes,
+        };
+        await (
+            prefixes.Fault() is { } fault
+                ? exchange.RespondBadRequestAsync(fault)
+                : WriteAsync(exchange, JournalMethods.SetPrefixes, request)
+        );
     }
 
     private async ValueTask WriteAsync<TRequest>(
@@ -150,6 +140,6 @@ internal sealed class JournalEndpoints(ApiAgent agent)
     )
     {
         var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 }

@@ -29,22 +29,13 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
     private ValueTask RespondAsync(ApiExchange exchange) =>
         HttpMethods.IsPut(exchange.Method) ? SetAsync(exchange) : GetAsync(exchange);
 
-    private async ValueTask GetAsync(ApiExchange exchange)
-    {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
-        {
-            await exchange.RespondBadRequestAsync(rejection);
-            return;
-        }
-
-        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
-        var result = await agent.Server.CallAsync(CAMethods.ConfigurationGet, request, exchange.Aborted);
-        await (
-            result.TryGet(out var configuration, out var error)
-                ? exchange.RespondWithJsonAsync(configuration)
-                : exchange.RespondWithErrorAsync(error)
+    private ValueTask GetAsync(ApiExchange exchange) =>
+        Reads.ReadDirectAsync(
+            exchange,
+            agent,
+            CAMethods.ConfigurationGet,
+            static (it, reply) => it.RespondWithJsonAsync(reply)
         );
-    }
 
     private async ValueTask SetAsync(ApiExchange exchange)
     {

@@ -39,22 +39,13 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
     private ValueTask ConfigurationAsync(ApiExchange exchange) =>
         HttpMethods.IsPut(exchange.Method) ? SetConfigurationAsync(exchange) : GetConfigurationAsync(exchange);
 
-    private async ValueTask GetConfigurationAsync(ApiExchange exchange)
-    {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
-        {
-            await exchange.RespondBadRequestAsync(rejection);
-            return;
-        }
-
-        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
-        var result = await agent.Server.CallAsync(OperatorMethods.AutopilotGetConfiguration, request, exchange.Aborted);
-        await (
-            result.TryGet(out var config, out var error)
-                ? exchange.RespondWithJsonAsync(config)
-                : exchange.RespondWithErrorAsync(error)
+    private ValueTask GetConfigurationAsync(ApiExchange exchange) =>
+        Reads.ReadDirectAsync(
+            exchange,
+            agent,
+            OperatorMethods.AutopilotGetConfiguration,
+            static (it, reply) => it.RespondWithJsonAsync(reply)
         );
-    }
 
     private async ValueTask SetConfigurationAsync(ApiExchange exchange)
     {

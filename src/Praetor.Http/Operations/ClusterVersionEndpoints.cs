@@ -47,6 +47,6 @@ internal sealed class ClusterVersionEndpoints(ApiAgent agent)
             Version = held ?? 0,
         };
         var result = await agent.Server.CallAsync(VersionMethods.Hold, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 }

@@ -3,7 +3,6 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Operations;
 
@@ -17,22 +16,13 @@ internal sealed class RaftEndpoints(ApiAgent agent)
             new Route("/v1/operator/raft/peer", ["DELETE"], RemovePeerAsync),
         ];
 
-    private async ValueTask ConfigurationAsync(ApiExchange exchange)
-    {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
-        {
-            await exchange.RespondBadRequestAsync(rejection);
-            return;
-        }
-
-        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
-        var result = await agent.Server.CallAsync(OperatorMethods.RaftGetConfiguration, request, exchange.Aborted);
-        await (
-            result.TryGet(out var configuration, out var error)
-                ? exchange.RespondWithJsonAsync(configuration)
-                : exchange.RespondWithErrorAsync(error)
+    private ValueTask ConfigurationAsync(ApiExchange exchange) =>
+        Reads.ReadDirectAsync(
+            exchange,
+            agent,
+            OperatorMethods.RaftGetConfiguration,
+            static (it, reply) => it.RespondWithJsonAsync(reply)
         );
-    }
 
     private async ValueTask TransferLeaderAsync(ApiExchange exchange)
     {

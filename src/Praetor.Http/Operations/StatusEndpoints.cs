@@ -2,7 +2,6 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Operations;
 
@@ -15,37 +14,21 @@ internal sealed class StatusEndpoints(ApiAgent agent)
             new Route("/v1/status/peers", ["GET"], PeersAsync) { Admission = Admission.Probe },
         ];
 
-    private async ValueTask LeaderAsync(ApiExchange exchange)
-    {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
-        {
-            await exchange.RespondBadRequestAsync(rejection);
-            return;
-        }
-
-        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
-        var result = await agent.Server.CallAsync(StatusMethods.Leader, request, exchange.Aborted);
-        await (
-            result.TryGet(out var leader, out var error)
-                ? exchange.RespondWithJsonAsync(leader, static (json, address) => json.WriteStringValue(address))
-                : exchange.RespondWithErrorAsync(error)
+    private ValueTask LeaderAsync(ApiExchange exchange) =>
+        Reads.ReadDirectAsync(
+            exchange,
+            agent,
+            StatusMethods.Leader,
+            static (it, reply) =>
+                it.RespondWithJsonAsync(reply, static (json, address) => json.WriteStringValue(address))
         );
-    }
 
-    private async ValueTask PeersAsync(ApiExchange exchange)
-    {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
-        {
-            await exchange.RespondBadRequestAsync(rejection);
-            return;
-        }
-
-        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
-        var result = await agent.Server.CallAsync(StatusMethods.Peers, request, exchange.Aborted);
-        await (
-            result.TryGet(out var addresses, out var error)
-                ? exchange.RespondWithJsonListAsync(addresses, static (json, address) => json.WriteStringValue(address))
-                : exchange.RespondWithErrorAsync(error)
+    private ValueTask PeersAsync(ApiExchange exchange) =>
+        Reads.ReadDirectAsync(
+            exchange,
+            agent,
+            StatusMethods.Peers,
+            static (it, reply) =>
+                it.RespondWithJsonListAsync(reply, static (json, address) => json.WriteStringValue(address))
         );
-    }
 }

@@ -117,6 +117,31 @@ internal static class Reads
         where TReply : QueryMeta =>
         ReadAsync(exchange, agent, method, request, MetaHeaders.SetWithConsistency, response, marksErrors);
 
+    /// <summary>
+    /// Runs a read whose reply has no index. It never uses the agent's cache, and sets no headers for freshness.
+    /// </summary>
+    public static async ValueTask ReadDirectAsync<TReply>(
+        ApiExchange exchange,
+        ApiAgent agent,
+        RpcMethod<DCSpecificRequest, TReply> method,
+        Func<ApiExchange, TReply, ValueTask> response
+    )
+    {
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
+        {
+            await exchange.RespondBadRequestAsync(rejection);
+            return;
+        }
+
+        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
+        var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
+        await (
+            result.TryGet(out var reply, out var error)
+                ? response(exchange, reply)
+                : exchange.RespondWithErrorAsync(error)
+        );
+    }
+
     /// <summary>The pairs of <c>?node-meta=key:value</c>; null when there are none.</summary>
     public static IReadOnlyDictionary<string, string>? NodeMeta(QueryParameters query)
     {

@@ -95,7 +95,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
             Session = Session.Empty with { ID = exchange.PathRestText() },
         };
         var result = await agent.Server.CallAsync(SessionMethods.Apply, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 
     private async ValueTask RenewAsync(ApiExchange exchange)

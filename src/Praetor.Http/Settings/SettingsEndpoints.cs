@@ -1,9 +1,9 @@
 using Praetor.Foundation.Wire;
+using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.ExternalChecks;
-using Praetor.Model.Json;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
 
@@ -71,23 +71,11 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
         Func<T, string?> validate,
         Func<ApiExchange, T, ValueTask> store
     )
-        where T : IJsonRecord<T>
+        where T : class, IJsonRecord<T>
     {
-        var body = await exchange.ReadBodyAsync(LargeBodies.SmallMax);
-        if (body.Bytes is null)
+        if (await AgentRequests.DecodeBodyAsync<T>(exchange, LargeBodies.SmallMax) is { } setting)
         {
-            await exchange.RespondTooLargeAsync(body, LargeBodies.SmallMax);
-            return;
-        }
-
-        try
-        {
-            var setting = GoJson.Decode<T>(body.Bytes);
             await (validate(setting) is { } fault ? exchange.RespondBadRequestAsync(fault) : store(exchange, setting));
-        }
-        catch (JsonFormatException bad)
-        {
-            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
         }
     }
 
@@ -100,7 +88,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             Plan = plan,
         };
         var result = await agent.Server.CallAsync(SettingsMethods.SetBackupPlan, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 
     private async ValueTask StoreAsync(ApiExchange exchange, ExternalCheckSetting setting)
@@ -112,7 +100,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             Setting = setting,
         };
         var result = await agent.Server.CallAsync(SettingsMethods.SetExternalChecks, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 
     private async ValueTask SetPausedAsync(ApiExchange exchange)
@@ -124,7 +112,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             Paused = exchange.Method == "PUT",
         };
         var result = await agent.Server.CallAsync(SettingsMethods.SetBackupsPaused, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+        await exchange.RespondWithErrorOrTrueAsync(result.Error);
     }
 
     private async ValueTask SetRecoveryKeyAsync(ApiExchange exchange)

@@ -176,22 +176,13 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
         ];
     }
 
-    private async ValueTask OverviewAsync(ApiExchange exchange)
-    {
-        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var rejection))
-        {
-            await exchange.RespondBadRequestAsync(rejection);
-            return;
-        }
-
-        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
-        var result = await agent.Server.CallAsync(CatalogMethods.Overview, request, exchange.Aborted);
-        await (
-            result.TryGet(out var overview, out var error)
-                ? exchange.RespondWithJsonAsync(overview)
-                : exchange.RespondWithErrorAsync(error)
+    private ValueTask OverviewAsync(ApiExchange exchange) =>
+        Reads.ReadDirectAsync(
+            exchange,
+            agent,
+            CatalogMethods.Overview,
+            static (it, reply) => it.RespondWithJsonAsync(reply)
         );
-    }
 
     /// <summary>Falls back to a stale read, so that the web UI also works without a leader.</summary>
     private ValueTask ReadAsync<TRequest, TReply>(
