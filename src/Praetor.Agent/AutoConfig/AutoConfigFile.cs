@@ -19,17 +19,15 @@ internal static class AutoConfigFile
     /// <exception cref="StorageException">The disk fails.</exception>
     public static AutoConfigResponse? Load(IDisk disk)
     {
-        if (!disk.FileExists(Name))
+        if (ReplacedFile.ReadText(disk, Name, LengthMax) is not { } json)
         {
             return null;
         }
 
-        using var file = disk.OpenRead(Name);
-        var bytes = new byte[Math.Min(file.Length, LengthMax)];
         try
         {
             return new JsonParser(JsonParser.Settings.Default.WithIgnoreUnknownFields(true)).Parse<AutoConfigResponse>(
-                Encoding.UTF8.GetString(bytes, 0, file.ReadAt(0, bytes))
+                json
             );
         }
         catch (Exception damaged) when (damaged is InvalidJsonException or InvalidProtocolBufferException)

@@ -40,11 +40,9 @@ public sealed partial class ClusterDnsToken(
     /// <exception cref="StorageException">The disk fails.</exception>
     public async ValueTask LoadAsync(CancellationToken cancellationToken)
     {
-        if (disk.FileExists(FileName))
+        if (ReplacedFile.ReadText(disk, FileName, BytesMax) is { } secret)
         {
-            using var file = disk.OpenRead(FileName);
-            var bytes = new byte[BytesMax];
-            _secret = Encoding.UTF8.GetString(bytes, 0, file.ReadAt(0, bytes));
+            _secret = secret;
             await tokens.UseClusterDnsAsync(_secret, cancellationToken);
         }
     }
