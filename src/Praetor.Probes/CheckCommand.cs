@@ -1,3 +1,4 @@
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Processes.Children;
 
@@ -20,16 +21,15 @@ internal static class CheckCommand
         CancellationToken cancellationToken
     )
     {
-        using var limit = new CancellationTokenSource(timeout.ToTimeSpan(), time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var limit = new ResettableTimeout(timeout.ToTimeSpan(), time, cancellationToken);
         var output = new TailBuffer(outputMax);
         try
         {
             using var child = ChildProcess.Start(new(args) { Output = ChildOutput.Merged, HasOwnGroup = true });
             await child.CompleteAsync(
-                output.AddAllAsync(child.Output, ended.Token),
-                output.AddAllAsync(child.Error, ended.Token),
-                child.RunAsync(input: default, ended.Token)
+                output.AddAllAsync(child.Output, limit.Token),
+                output.AddAllAsync(child.Error, limit.Token),
+                child.RunAsync(input: default, limit.Token)
             );
             return CommandResult.Ended(child.ExitCode, output);
         }

@@ -6,6 +6,7 @@ using Grpc.Health.V1;
 using Grpc.Net.Client;
 using Praetor.Agent.Checks;
 using Praetor.Certificates.Connections;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
 using Praetor.Model.Services;
@@ -40,14 +41,14 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
             );
         }
 
-        using var limit = new CancellationTokenSource(
+        using var limit = new ResettableTimeout(
             TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
-            time
+            time,
+            cancellationToken
         );
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
-            var serving = await CallAsync(type, target with { Host = target.HostToDial }, service, ended.Token);
+            var serving = await CallAsync(type, target with { Host = target.HostToDial }, service, limit.Token);
             return serving == ServingStatus.Serving
                 ? new ProbeResult(HealthStatus.Passing, $"gRPC check {type.Grpc}: success")
                 : new ProbeResult(HealthStatus.Critical, $"gRPC {type.Grpc} serving status: {FormatStatus(serving)}");
@@ -62,7 +63,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         catch (RpcException failed)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return limit.IsCancellationRequested
+            return limit.IsOver
                 ? Failed(StatusCode.DeadlineExceeded, "context deadline exceeded")
                 : Failed(failed.Status);
         }

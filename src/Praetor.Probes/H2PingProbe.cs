@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
 
@@ -21,14 +22,14 @@ public sealed class H2PingProbe(TimeProvider time, Func<AgentTls?> agent) : IChe
             return Failed($"dial tcp: {fault}");
         }
 
-        using var limit = new CancellationTokenSource(
+        using var limit = new ResettableTimeout(
             TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
-            time
+            time,
+            cancellationToken
         );
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
-            Stream connection = new NetworkStream(await target.ConnectAsync(ended.Token), ownsSocket: true);
+            Stream connection = new NetworkStream(await target.ConnectAsync(limit.Token), ownsSocket: true);
             if (type.H2PingUseTls ?? true)
             {
                 connection = await Tls.ConnectAsync(
@@ -37,13 +38,13 @@ public sealed class H2PingProbe(TimeProvider time, Func<AgentTls?> agent) : IChe
                     agent(),
                     target.Host,
                     [SslApplicationProtocol.Http2],
-                    ended.Token
+                    limit.Token
                 );
             }
 
             await using (connection)
             {
-                await Http2Ping.SendAsync(connection, ended.Token);
+                await Http2Ping.SendAsync(connection, limit.Token);
             }
 
             return new ProbeResult(HealthStatus.Passing, "HTTP2 ping was successful");

@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Praetor.Agent.Checks;
 using Praetor.Certificates.Connections;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -42,11 +43,11 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             return new ProbeResult(HealthStatus.Critical, $"net/http: invalid method {GoQuote.Quote(method)}");
         }
 
-        using var limit = new CancellationTokenSource(
+        using var limit = new ResettableTimeout(
             TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
-            time
+            time,
+            cancellationToken
         );
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         using var message = new HttpRequestMessage { Method = new HttpMethod(method) };
         Uri? first = null;
         try
@@ -54,8 +55,8 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             message.RequestUri = first = HttpUrl.Parse(type.Http);
             AddBodyAndHeaders(message, type);
             using var client = CreateClient(type, message);
-            using var response = await client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, ended.Token);
-            var result = await EvaluateResponseAsync(response, method, request, ended.Token);
+            using var response = await client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, limit.Token);
+            var result = await EvaluateResponseAsync(response, method, request, limit.Token);
             cancellationToken.ThrowIfCancellationRequested();
             return result;
         }

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
 
@@ -23,14 +24,14 @@ public sealed class TcpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckP
             return Failed($"dial tcp: {fault}");
         }
 
-        using var limit = new CancellationTokenSource(
+        using var limit = new ResettableTimeout(
             TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
-            time
+            time,
+            cancellationToken
         );
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
-            using var socket = await target.ConnectAsync(Filter, ended.Token);
+            using var socket = await target.ConnectAsync(Filter, limit.Token);
             if (!type.TcpUseTls)
             {
                 return new ProbeResult(HealthStatus.Passing, $"TCP connect {type.Tcp}: Success");
@@ -42,7 +43,7 @@ public sealed class TcpProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckP
                 agent(),
                 target.Host,
                 protocols: null,
-                ended.Token
+                limit.Token
             );
             return new ProbeResult(HealthStatus.Passing, $"TCP+TLS connect {type.Tcp}: Success");
         }

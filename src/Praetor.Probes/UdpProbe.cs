@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Catalog;
 using Praetor.Model.Checks;
 using Praetor.Sockets;
@@ -24,21 +25,21 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
             return new ProbeResult(HealthStatus.Critical, $"dial udp: {fault}");
         }
 
-        using var limit = new CancellationTokenSource(
+        using var limit = new ResettableTimeout(
             TimeLimit.Choose(type.Timeout, TimeLimit.Connection).ToTimeSpan(),
-            time
+            time,
+            cancellationToken
         );
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         var isConnected = false;
         try
         {
             // An empty host means 127.0.0.1. With "localhost", only the first address would get the datagram, and that
             // may be the IPv6 address.
             var host = target.Host.Length > 0 ? target.Host : "127.0.0.1";
-            using var socket = await Dialer.Datagrams.ConnectAsync(host, target.Port, ended.Token);
+            using var socket = await Dialer.Datagrams.ConnectAsync(host, target.Port, limit.Token);
             isConnected = true;
-            await socket.SendAsync(new byte[] { (byte)' ' }, ended.Token);
-            await socket.ReceiveAsync(new byte[1], ended.Token);
+            await socket.SendAsync(new byte[] { (byte)' ' }, limit.Token);
+            await socket.ReceiveAsync(new byte[1], limit.Token);
         }
         catch (SocketException cut) when (cut.SocketErrorCode == SocketError.MessageSize)
         {

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Checks;
 using Praetor.RestClient.Connecting;
 
@@ -20,12 +21,11 @@ public sealed class DockerProbe(TimeProvider time, string host) : ICheckProbe
     public async ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)
     {
         var timeout = TimeLimit.Choose(request.Type.Timeout, TimeLimit.Command);
-        using var limit = new CancellationTokenSource(timeout.ToTimeSpan(), time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var limit = new ResettableTimeout(timeout.ToTimeSpan(), time, cancellationToken);
         CommandResult result;
         try
         {
-            result = await RunAsync(request, ended.Token);
+            result = await RunAsync(request, limit.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
