@@ -85,8 +85,7 @@ public static class AgentConfigLoader
         foreach (var key in AgentKeys.Schema.Keys)
         {
             var stays =
-                key.Reload == ReloadPart.None
-                || (isAutomatic && key.Path.Contains(".verify_", StringComparison.Ordinal));
+                !key.IsReloadable || (isAutomatic && key.Path.Contains(".verify_", StringComparison.Ordinal));
             if ((stays ? running : loaded).Raw.Find(key) is { } value)
             {
                 raw.Set(key, value.Value, value.Source);

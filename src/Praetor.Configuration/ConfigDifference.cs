@@ -23,8 +23,8 @@ public sealed record ConfigDifference(IReadOnlyList<string> ReloadedKeys, IReadO
             ),
         ];
         return new ConfigDifference(
-            [.. changed.Where(key => key.Reload != ReloadPart.None).Select(key => key.Path)],
-            [.. changed.Where(key => key.Reload == ReloadPart.None).Select(key => key.Path)]
+            [.. changed.Where(key => key.IsReloadable).Select(key => key.Path)],
+            [.. changed.Where(key => !key.IsReloadable).Select(key => key.Path)]
         );
     }
 }

@@ -69,7 +69,7 @@ internal static class AclKeys
             false,
             "Saves tokens that are set through the API in data_dir, so that the agent keeps them after a restart."
         )
-        .Reloads(ReloadPart.Tokens)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableTokenReplication = Keys.Bool(
@@ -96,7 +96,7 @@ internal static class AclKeys
             "The ACL token that the agent uses for requests that have no token."
         )
         .Secret()
-        .Reloads(ReloadPart.Tokens)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> Agent = Keys.Text(
@@ -106,7 +106,7 @@ internal static class AclKeys
                 + "acl.tokens.default."
         )
         .Secret()
-        .Reloads(ReloadPart.Tokens)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> AgentRecovery = Keys.Text(
@@ -116,7 +116,7 @@ internal static class AclKeys
                 + "servers are unreachable."
         )
         .Secret()
-        .Reloads(ReloadPart.Tokens)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> Replication = Keys.Text(
@@ -125,7 +125,7 @@ internal static class AclKeys
             "The ACL token with which a secondary datacenter replicates data from the primary datacenter."
         )
         .Secret()
-        .Reloads(ReloadPart.Tokens)
+        .Reloads()
         .ServerOnly()
         .HasEffect();
 
@@ -136,7 +136,7 @@ internal static class AclKeys
                 + "has its own token."
         )
         .Secret()
-        .Reloads(ReloadPart.Tokens)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> Dns = Keys.Text(
@@ -145,7 +145,7 @@ internal static class AclKeys
             "The ACL token with which the agent resolves DNS queries. The default is acl.tokens.default."
         )
         .Secret()
-        .Reloads(ReloadPart.Tokens)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> DefaultIntentionPolicy = Keys.Text(

@@ -31,7 +31,7 @@ internal static class CheckKeys
             false,
             "Discards the output of health checks instead of storing it, which reduces writes on the servers."
         )
-        .Reloads(ReloadPart.CheckOutput)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableScripts = Keys.Bool(

@@ -66,7 +66,7 @@ internal static class ConnectKeys
             "config_entries.bootstrap",
             "Config entries that the leader creates if they do not exist yet."
         )
-        .Reloads(ReloadPart.ConfigEntries)
+        .Reloads()
         .ServerOnly()
         .HasEffect();
 

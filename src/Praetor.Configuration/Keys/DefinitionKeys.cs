@@ -13,7 +13,7 @@ internal static class DefinitionKeys
             () => ServiceDefinitionKeys.Schema,
             "The definitions of the services that the agent registers."
         )
-        .Reloads(ReloadPart.Services)
+        .Reloads()
         .Alias("service")
         .HasEffect();
 
@@ -22,7 +22,7 @@ internal static class DefinitionKeys
             () => CheckDefinitionKeys.Schema,
             "The definitions of the health checks that the agent registers."
         )
-        .Reloads(ReloadPart.Checks)
+        .Reloads()
         .Alias("check")
         .HasEffect();
 
@@ -30,7 +30,7 @@ internal static class DefinitionKeys
             "watches",
             "The definitions of watches. A watch runs a command or calls a URL when the watched data changes."
         )
-        .Reloads(ReloadPart.Watches)
+        .Reloads()
         .HasEffect();
 
     public static KeyGroup Group => Keys;

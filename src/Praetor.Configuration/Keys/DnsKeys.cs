@@ -14,7 +14,7 @@ internal static class DnsKeys
             "Allows any server, not only the leader, to provide the data for DNS responses. The data can then be "
                 + "stale, up to dns_config.max_stale."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> MaxStale = Keys.Duration(
@@ -25,7 +25,7 @@ internal static class DnsKeys
                 + "duration, the agent repeats the lookup at the leader. The default is ten years, which in effect "
                 + "means no limit."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .AtZero("tolerates no staleness")
         .HasEffect();
 
@@ -34,7 +34,7 @@ internal static class DnsKeys
             "0s",
             "The time to live (TTL) of DNS records for nodes. With 0s, resolvers do not cache the records."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> ServiceTtl = Keys.Map(
@@ -42,7 +42,7 @@ internal static class DnsKeys
             "The time to live (TTL) of DNS records for services. Each key is a service name, a prefix followed "
                 + "by *, or * alone. Each value is a duration, such as 10s."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<bool> OnlyPassing = Keys.Bool(
@@ -50,7 +50,7 @@ internal static class DnsKeys
             false,
             "Also omits instances with the status warning from DNS responses. Critical instances are always omitted."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableTruncate = Keys.Bool(
@@ -58,7 +58,7 @@ internal static class DnsKeys
             false,
             "Sets the truncated (TC) flag on a UDP response that omits records, so that the client can retry over TCP."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableCompression = Keys.Bool(
@@ -66,7 +66,7 @@ internal static class DnsKeys
             false,
             "Disables name compression in DNS responses."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<int> UdpAnswerLimit = Keys.Integer(
@@ -74,7 +74,7 @@ internal static class DnsKeys
             3,
             "The maximum number of records in a UDP response to a query without EDNS."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .Explain("The minimum is 0, which counts as 1.")
         .HasEffect();
 
@@ -83,7 +83,7 @@ internal static class DnsKeys
             0,
             "The maximum number of A or AAAA records in a DNS response. 0 means no limit."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .Explain("The minimum is 0.")
         .HasEffect();
 
@@ -92,7 +92,7 @@ internal static class DnsKeys
             "sequential",
             "The order in which the agent tries the recursors: sequential or random."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .DefaultsIfEmpty()
         .HasEffect();
 
@@ -101,7 +101,7 @@ internal static class DnsKeys
             "2s",
             "How long the agent waits for a response from each recursor."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .DefaultsUnlessPositive()
         .SetsTimer()
         .HasEffect();
@@ -111,7 +111,7 @@ internal static class DnsKeys
             true,
             "Adds node metadata as TXT records to the additional section of DNS responses."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<int> SoaRefresh = Keys.Integer(
@@ -119,7 +119,7 @@ internal static class DnsKeys
             3600,
             "The refresh field of the SOA record, in seconds."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .Explain("The minimum is 0.")
         .HasEffect();
 
@@ -128,7 +128,7 @@ internal static class DnsKeys
             600,
             "The retry field of the SOA record, in seconds."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .Explain("The minimum is 0.")
         .HasEffect();
 
@@ -137,7 +137,7 @@ internal static class DnsKeys
             86400,
             "The expire field of the SOA record, in seconds."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .Explain("The minimum is 0.")
         .HasEffect();
 
@@ -147,7 +147,7 @@ internal static class DnsKeys
             "The minimum field of the SOA record, in seconds. It determines how long resolvers cache the fact "
                 + "that a name does not exist."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .Explain("The minimum is 0.")
         .HasEffect();
 
@@ -156,7 +156,7 @@ internal static class DnsKeys
             false,
             "Resolves DNS queries from the agent's cache, instead of querying a server each time."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> CacheMaxAge = Keys.Duration(
@@ -164,7 +164,7 @@ internal static class DnsKeys
             "0s",
             "The maximum age of cached data when dns_config.use_cache is true. The agent fetches older data again."
         )
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .AtZero("means no limit")
         .HasEffect();
 
@@ -174,7 +174,7 @@ internal static class DnsKeys
         )
         .Flag("recursor")
         .Template()
-        .Reloads(ReloadPart.Dns)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<bool> PreferNamespace = Keys.Bool(

@@ -14,7 +14,7 @@ internal static class LimitKeys
             200,
             "The maximum number of concurrent HTTP connections from one IP address."
         )
-        .Reloads(ReloadPart.HttpConnections)
+        .Reloads()
         .AtZero("means no limit")
         .HasEffect();
 
@@ -42,7 +42,7 @@ internal static class LimitKeys
             "60s",
             "The timeout of an RPC to a server, except for blocking queries."
         )
-        .Reloads(ReloadPart.RpcLimits)
+        .Reloads()
         .WaitsLongestUnlessPositive()
         .SetsTimer()
         .HasEffect();
@@ -52,7 +52,7 @@ internal static class LimitKeys
             100,
             "The maximum number of concurrent RPC connections from one IP address."
         )
-        .Reloads(ReloadPart.RpcLimits)
+        .Reloads()
         .ServerOnly()
         .AtZero("means no limit")
         .HasEffect();
@@ -62,7 +62,7 @@ internal static class LimitKeys
             double.PositiveInfinity,
             "The maximum number of RPCs per second that a client agent sends to the servers. -1 means no limit."
         )
-        .Reloads(ReloadPart.RpcLimits)
+        .Reloads()
         .ClientOnly()
         .Explain("0 allows only the first burst.")
         .HasEffect();
@@ -72,7 +72,7 @@ internal static class LimitKeys
             1000,
             "How many RPCs a client agent may send in a burst."
         )
-        .Reloads(ReloadPart.RpcLimits)
+        .Reloads()
         .ClientOnly()
         .DefaultsUnlessPositive()
         .HasEffect();
@@ -83,7 +83,7 @@ internal static class LimitKeys
             "How a server applies read_rate and write_rate: disabled, permissive (reports excess requests but "
                 + "serves them) or enforcing (rejects them)."
         )
-        .Reloads(ReloadPart.RequestLimits)
+        .Reloads()
         .ServerOnly()
         .DefaultsIfEmpty()
         .HasEffect();
@@ -93,7 +93,7 @@ internal static class LimitKeys
             -1,
             "The maximum number of read requests per second that a server accepts. -1 means no limit."
         )
-        .Reloads(ReloadPart.RequestLimits)
+        .Reloads()
         .ServerOnly()
         .Explain("With 0, every request exceeds the limit.")
         .HasEffect();
@@ -103,7 +103,7 @@ internal static class LimitKeys
             -1,
             "The maximum number of write requests per second that a server accepts. -1 means no limit."
         )
-        .Reloads(ReloadPart.RequestLimits)
+        .Reloads()
         .ServerOnly()
         .Explain("With 0, every request exceeds the limit.")
         .HasEffect();
@@ -129,7 +129,7 @@ internal static class LimitKeys
             "10s",
             "How long a request may wait for a processor or for memory at an overloaded agent. After that time the agent responds with status 429, or with 500 to a request that may keep a lock. The value must be positive. Consul does not have this setting."
         )
-        .Reloads(ReloadPart.RequestLimits)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<int> StateSizeMax = Keys.Integer(
@@ -137,7 +137,7 @@ internal static class LimitKeys
             0,
             "The quota of the replicated state, in MiB. The leader rejects writes that would exceed it. With 0, the quota is 40% of the heap limit of the voter with the least memory. A negative value switches the quota off. Consul does not have this setting."
         )
-        .Reloads(ReloadPart.RequestLimits)
+        .Reloads()
         .ServerOnly()
         .HasEffect();
 
@@ -146,7 +146,7 @@ internal static class LimitKeys
             double.PositiveInfinity,
             "The maximum number of times per second that the agent refreshes one cache entry."
         )
-        .Reloads(ReloadPart.Cache)
+        .Reloads()
         .AtZero("means no limit")
         .HasEffect();
 
@@ -155,7 +155,7 @@ internal static class LimitKeys
             2,
             "The number of refreshes of one cache entry that may exceed cache.entry_fetch_rate in a burst."
         )
-        .Reloads(ReloadPart.Cache)
+        .Reloads()
         .StartsAt(1)
         .HasEffect();
 
@@ -165,7 +165,7 @@ internal static class LimitKeys
             "The maximum number of connections from one IP address to each of the ports grpc and grpc_tls. 0 "
                 + "means no limit."
         )
-        .Reloads(ReloadPart.Xds)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<double> XdsUpdateMaxPerSecond = Keys.Fraction(
@@ -173,7 +173,7 @@ internal static class LimitKeys
             250,
             "How many updates a second all proxies together get. Unlike in Consul, there is no limit unless it is set."
         )
-        .Reloads(ReloadPart.Xds)
+        .Reloads()
         .AtZero("means no limit")
         .HasEffect();
 

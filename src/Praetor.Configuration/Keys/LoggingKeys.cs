@@ -14,7 +14,7 @@ internal static class LoggingKeys
             "The lowest level that the agent logs: TRACE, DEBUG, INFO, WARN or ERROR."
         )
         .Flag("log-level")
-        .Reloads(ReloadPart.Logging)
+        .Reloads()
         .InDev("DEBUG")
         .Explain("An empty value is an error.")
         .HasEffect();

@@ -38,7 +38,7 @@ internal static class NodeKeys
             "Up to 64 key/value pairs that describe the node. Queries can filter by this metadata."
         )
         .Flag("node-meta")
-        .Reloads(ReloadPart.NodeMeta)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> Datacenter = Keys.Text(
@@ -203,7 +203,7 @@ internal static class NodeKeys
             false,
             "Enables the profiling endpoints under /debug/pprof."
         )
-        .Reloads(ReloadPart.Debug)
+        .Reloads()
         .InDev(true)
         .HasEffect();
 

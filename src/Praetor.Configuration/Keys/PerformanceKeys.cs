@@ -15,7 +15,7 @@ internal static class PerformanceKeys
                 + "higher value tolerates slower servers and networks."
         )
         .InDev(1)
-        .Reloads(ReloadPart.Raft)
+        .Reloads()
         .ServerOnly()
         .HasEffect();
 

@@ -20,7 +20,7 @@ internal static class RaftKeys
             16384,
             "The number of new Raft log entries after which a server takes a snapshot."
         )
-        .Reloads(ReloadPart.Raft)
+        .Reloads()
         .ServerOnly()
         .DefaultsUnlessPositive()
         .HasEffect();
@@ -30,7 +30,7 @@ internal static class RaftKeys
             "30s",
             "How often a server checks whether it has reached raft_snapshot_threshold."
         )
-        .Reloads(ReloadPart.Raft)
+        .Reloads()
         .ServerOnly()
         .DefaultsUnlessPositive()
         .SetsTimer()
@@ -42,7 +42,7 @@ internal static class RaftKeys
             "The number of Raft log entries that a server keeps after a snapshot, so that a slow follower can "
                 + "catch up without the snapshot."
         )
-        .Reloads(ReloadPart.Raft)
+        .Reloads()
         .ServerOnly()
         .DefaultsUnlessPositive()
         .HasEffect();

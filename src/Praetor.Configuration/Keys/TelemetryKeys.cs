@@ -28,7 +28,7 @@ internal static class TelemetryKeys
             "telemetry.prefix_filter",
             "Prefixes of metric names to include (+) or exclude (-), such as -consul.raft."
         )
-        .Reloads(ReloadPart.Telemetry)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<bool> FilterDefault = Keys.Bool(

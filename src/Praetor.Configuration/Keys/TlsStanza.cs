@@ -16,7 +16,7 @@ internal sealed class TlsStanza
     /// <param name="purpose">Names the protocol in the help texts.</param>
     public TlsStanza(KeyGroup keys, string path, string purpose)
     {
-        static ConfigKey<T> Key<T>(ConfigKey<T> key) => key.Reloads(ReloadPart.Tls).HasEffect();
+        static ConfigKey<T> Key<T>(ConfigKey<T> key) => key.Reloads().HasEffect();
 
         CAFile = Key(
             keys.Text($"{path}.ca_file", "", $"The PEM file with the CA certificates to trust for {purpose}.")

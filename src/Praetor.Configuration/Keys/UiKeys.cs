@@ -39,14 +39,14 @@ internal static class UiKeys
             "",
             "The source of the service metrics in the web UI, such as prometheus."
         )
-        .Reloads(ReloadPart.Ui)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> MetricsProviderFiles = Keys.List(
             "ui_config.metrics_provider_files",
             "JavaScript files that implement a custom metrics provider for the web UI."
         )
-        .Reloads(ReloadPart.Ui)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> MetricsProviderOptions = Keys.Text(
@@ -54,7 +54,7 @@ internal static class UiKeys
             "",
             "The options of the metrics provider, as a JSON object."
         )
-        .Reloads(ReloadPart.Ui)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<string> MetricsProxyBaseUrl = Keys.Text(
@@ -62,7 +62,7 @@ internal static class UiKeys
             "",
             "The URL of the metrics server to which the agent forwards the web UI's queries."
         )
-        .Reloads(ReloadPart.Ui)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> MetricsProxyHeaders = Keys.OpaqueList(
@@ -70,21 +70,21 @@ internal static class UiKeys
             "HTTP headers that the agent adds to requests to the metrics server. Each has a name and a value."
         )
         .Secret()
-        .Reloads(ReloadPart.Ui)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> MetricsProxyPaths = Keys.List(
             "ui_config.metrics_proxy.path_allowlist",
             "The paths on the metrics server that the web UI may request."
         )
-        .Reloads(ReloadPart.Ui)
+        .Reloads()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> DashboardUrlTemplates = Keys.Map(
             "ui_config.dashboard_url_templates",
             "URL templates for links from the web UI to your own dashboards."
         )
-        .Reloads(ReloadPart.Ui)
+        .Reloads()
         .HasEffect();
 
     public static KeyGroup Group => Keys;

@@ -35,8 +35,8 @@ internal abstract class ConfigKey
     /// <summary>The equivalent command-line flag without its dash, or null.</summary>
     public string? FlagName { get; private protected set; }
 
-    /// <summary>The part of the agent that is reloaded when this key changes.</summary>
-    public ReloadPart Reload { get; private protected set; }
+    /// <summary>Whether a reload applies a change of this key. Other keys need a restart.</summary>
+    public bool IsReloadable { get; private protected set; }
 
     /// <summary>Which agents use this key.</summary>
     public ConfigSide Side { get; private protected set; }
@@ -110,9 +110,9 @@ internal sealed class ConfigKey<T> : ConfigKey
         return this;
     }
 
-    public ConfigKey<T> Reloads(ReloadPart part)
+    public ConfigKey<T> Reloads()
     {
-        Reload = part;
+        IsReloadable = true;
         return this;
     }
 

@@ -108,7 +108,7 @@ internal static class ConfigReference
                 ConfigSide.Client => "Client agents only.",
                 _ => "",
             },
-            key.Reload == ReloadPart.None ? "" : "Reloadable.",
+            key.IsReloadable ? "Reloadable." : "",
             key.FlagName is null ? "" : $"Flag: `-{key.FlagName}`.",
             .. key.Aliases.Select(alias => $"Alias: `{alias}`."),
         ];
