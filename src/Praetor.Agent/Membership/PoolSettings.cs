@@ -17,7 +17,6 @@ internal static class PoolSettings
     public static PoolOptions Lan(AgentConfig config, string nodeId, Keyring? keys)
     {
         var admission = new LanAdmission(config.Node.Datacenter, config.Node.Name, nodeId);
-        var gossip = config.Gossip;
         return new PoolOptions
         {
             Pool = "lan",
@@ -26,15 +25,7 @@ internal static class PoolSettings
                 Name = config.Node.Name,
                 Address = new GossipAddress(config.Addresses.Advertise, (ushort)config.Ports.SerfLan),
                 Tags = MemberTags.InDatacenter(config, nodeId),
-                Profile = SwimProfile.Lan with
-                {
-                    GossipNodes = gossip.LanNodes,
-                    GossipInterval = gossip.LanInterval.ToTimeSpan(),
-                    ProbeInterval = gossip.LanProbeInterval.ToTimeSpan(),
-                    ProbeTimeout = gossip.LanProbeTimeout.ToTimeSpan(),
-                    SuspicionMultiplier = gossip.LanSuspicionMultiplier,
-                    RetransmitMultiplier = gossip.LanRetransmitMultiplier,
-                },
+                Profile = Configure(SwimProfile.Lan, config.Gossip.Lan),
                 ReconnectTimeout = OrDefault(config.Join.ReconnectTimeout),
                 FindReconnectTimeout = ReadReconnectTimeout,
                 // Client agents compute their own coordinates from those of the servers.
@@ -53,7 +44,6 @@ internal static class PoolSettings
 
     public static PoolOptions Wan(AgentConfig config, string nodeId, Keyring? keys)
     {
-        var gossip = config.Gossip;
         return new PoolOptions
         {
             Pool = "wan",
@@ -62,15 +52,7 @@ internal static class PoolSettings
                 Name = $"{config.Node.Name}.{config.Node.Datacenter}",
                 Address = new GossipAddress(config.Addresses.AdvertiseWan, (ushort)config.Ports.SerfWan),
                 Tags = MemberTags.BetweenDatacenters(config, nodeId),
-                Profile = SwimProfile.Wan with
-                {
-                    GossipNodes = gossip.WanNodes,
-                    GossipInterval = gossip.WanInterval.ToTimeSpan(),
-                    ProbeInterval = gossip.WanProbeInterval.ToTimeSpan(),
-                    ProbeTimeout = gossip.WanProbeTimeout.ToTimeSpan(),
-                    SuspicionMultiplier = gossip.WanSuspicionMultiplier,
-                    RetransmitMultiplier = gossip.WanRetransmitMultiplier,
-                },
+                Profile = Configure(SwimProfile.Wan, config.Gossip.Wan),
                 ReconnectTimeout = OrDefault(config.Join.ReconnectTimeoutWan),
                 Admits = WanAdmission.Admits,
                 ValidateMerge = WanAdmission.Validate,
@@ -82,6 +64,17 @@ internal static class PoolSettings
             DefaultPort = config.Ports.SerfWan,
         };
     }
+
+    private static SwimProfile Configure(SwimProfile profile, GossipPoolConfig gossip) =>
+        profile with
+        {
+            GossipNodes = gossip.Nodes,
+            GossipInterval = gossip.Interval.ToTimeSpan(),
+            ProbeInterval = gossip.ProbeInterval.ToTimeSpan(),
+            ProbeTimeout = gossip.ProbeTimeout.ToTimeSpan(),
+            SuspicionMultiplier = gossip.SuspicionMultiplier,
+            RetransmitMultiplier = gossip.RetransmitMultiplier,
+        };
 
     private static LayerOptions Layers(AgentConfig config, Keyring? keys) =>
         new()
