@@ -84,8 +84,7 @@ public static class AgentConfigLoader
         var raw = new RawConfig();
         foreach (var key in AgentKeys.Schema.Keys)
         {
-            var stays =
-                !key.IsReloadable || (isAutomatic && key.Path.Contains(".verify_", StringComparison.Ordinal));
+            var stays = !key.IsReloadable || (isAutomatic && key.Path.Contains(".verify_", StringComparison.Ordinal));
             if ((stays ? running : loaded).Raw.Find(key) is { } value)
             {
                 raw.Set(key, value.Value, value.Source);

@@ -34,8 +34,8 @@ internal sealed class GossipStanza
             keys.Duration(
                     $"{path}.probe_interval",
                     isWan ? "5s" : "1s",
-                    "The time between probes of other members. A shorter interval detects failures faster and uses more "
-                        + "bandwidth."
+                    "The time between probes of other members. A shorter interval detects failures faster and uses "
+                        + "more bandwidth."
                 )
                 .InDev("100ms")
                 .AtZero("disables the probes")
