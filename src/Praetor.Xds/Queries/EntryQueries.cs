@@ -145,7 +145,7 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
 /// <summary>Watches the names of the services that intentions allow a service to call.</summary>
 /// <param name="Service">The downstream service.</param>
 /// <param name="AreDestinations">Whether the query lists destinations outside the catalog instead of services.</param>
-internal sealed record AllowedUpstreamsQuery(string Service, bool AreDestinations) : Query<IReadOnlyList<string>>
+internal sealed record AllowedUpstreamsQuery(string Service, bool AreDestinations) : ListQuery<string>
 {
     public override string Subject => $"the upstreams that intentions allow {GoQuote.Quote(Service)}";
 
@@ -170,7 +170,4 @@ internal sealed record AllowedUpstreamsQuery(string Service, bool AreDestination
             static reply => (reply.Services ?? []).Select(static it => it.Name).Order(StringComparer.Ordinal).ToArray(),
             cancellationToken
         );
-
-    protected override bool IsSameValue(IReadOnlyList<string> before, IReadOnlyList<string> after) =>
-        before.SequenceEqual(after, StringComparer.Ordinal);
 }

@@ -40,7 +40,7 @@ internal sealed record FederatedGatewaysQuery(string Datacenter, bool AreForServ
 }
 
 /// <summary>The sorted names of the datacenters whose federation state has a mesh gateway.</summary>
-internal sealed record FederatedDatacentersQuery : Query<IReadOnlyList<string>>
+internal sealed record FederatedDatacentersQuery : ListQuery<string>
 {
     public override string Subject => "the federation states";
 
@@ -56,13 +56,10 @@ internal sealed record FederatedDatacentersQuery : Query<IReadOnlyList<string>>
             static reply => (reply.DatacenterNodes?.Keys ?? []).Order(StringComparer.Ordinal).ToArray(),
             cancellationToken
         );
-
-    protected override bool IsSameValue(IReadOnlyList<string> before, IReadOnlyList<string> after) =>
-        before.SequenceEqual(after, StringComparer.Ordinal);
 }
 
 /// <summary>Watches the servers of this datacenter with their RPC addresses, sorted by node name.</summary>
-internal sealed record ServerNodesQuery : Query<IReadOnlyList<(string Node, Instance Port)>>
+internal sealed record ServerNodesQuery : ListQuery<(string Node, Instance Port)>
 {
     private const string Service = "consul";
 
@@ -92,9 +89,4 @@ internal sealed record ServerNodesQuery : Query<IReadOnlyList<(string Node, Inst
                     .ToArray(),
             cancellationToken
         );
-
-    protected override bool IsSameValue(
-        IReadOnlyList<(string Node, Instance Port)> before,
-        IReadOnlyList<(string Node, Instance Port)> after
-    ) => before.SequenceEqual(after);
 }

@@ -8,7 +8,7 @@ namespace Praetor.Xds.Queries;
 /// Watches the services of an ingress or terminating gateway that the token may read. Wildcards are expanded, and the
 /// list is sorted by name.
 /// </summary>
-internal sealed record GatewayLinksQuery(string Gateway) : Query<IReadOnlyList<GatewayService>>
+internal sealed record GatewayLinksQuery(string Gateway) : ListQuery<GatewayService>
 {
     public override string Subject => $"the services of the gateway {GoQuote.Quote(Gateway)}";
 
@@ -36,7 +36,4 @@ internal sealed record GatewayLinksQuery(string Gateway) : Query<IReadOnlyList<G
                     .ToArray(),
             cancellationToken
         );
-
-    protected override bool IsSameValue(IReadOnlyList<GatewayService> before, IReadOnlyList<GatewayService> after) =>
-        before.SequenceEqual(after);
 }

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Queries;
 
 /// <summary>The sorted names of the services of this datacenter that the token may read.</summary>
-internal sealed record ServiceNamesQuery : Query<IReadOnlyList<string>>
+internal sealed record ServiceNamesQuery : ListQuery<string>
 {
     public override string Subject => "the names of the services";
 
@@ -20,15 +20,12 @@ internal sealed record ServiceNamesQuery : Query<IReadOnlyList<string>>
             static reply => (reply.Services ?? []).Select(static it => it.Name).Order(StringComparer.Ordinal).ToArray(),
             cancellationToken
         );
-
-    protected override bool IsSameValue(IReadOnlyList<string> before, IReadOnlyList<string> after) =>
-        before.SequenceEqual(after, StringComparer.Ordinal);
 }
 
 /// <summary>
 /// Lists the sorted names of all datacenters. The request cannot block, so it is repeated at intervals.
 /// </summary>
-internal sealed record DatacentersQuery : Query<IReadOnlyList<string>>
+internal sealed record DatacentersQuery : ListQuery<string>
 {
     // The call is cheap, and an agent makes it once for all its gateways.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -53,7 +50,4 @@ internal sealed record DatacentersQuery : Query<IReadOnlyList<string>>
             ? new QueryResult(context.Index + 1, (names ?? []).Order(StringComparer.Ordinal).ToArray())
             : error;
     }
-
-    protected override bool IsSameValue(IReadOnlyList<string> before, IReadOnlyList<string> after) =>
-        before.SequenceEqual(after, StringComparer.Ordinal);
 }

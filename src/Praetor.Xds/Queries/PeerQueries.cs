@@ -11,7 +11,7 @@ namespace Praetor.Xds.Queries;
 /// A query about cluster peers, whose result is a sorted list of plain values. The list is empty while peering is
 /// disabled on the servers.
 /// </summary>
-internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
+internal abstract record PeerListQuery<T> : ListQuery<T>
 {
     // Retry rarely while peering is disabled, because enabling it requires a restart of the servers.
     private static readonly TimeSpan DisabledInterval = TimeSpan.FromMinutes(1);
@@ -35,9 +35,6 @@ internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
         QueryContext context,
         CancellationToken cancellationToken
     );
-
-    protected sealed override bool IsSameValue(IReadOnlyList<T> before, IReadOnlyList<T> after) =>
-        before.SequenceEqual(after);
 }
 
 /// <summary>The trust bundle that a peer has sent.</summary>

@@ -40,6 +40,13 @@ internal abstract record Query<T> : NodeKey<T>, IQuery
     );
 }
 
+/// <summary>A query whose value is a list. The value is unchanged if it has equal items in the same order.</summary>
+internal abstract record ListQuery<T> : Query<IReadOnlyList<T>>
+{
+    protected sealed override bool IsSameValue(IReadOnlyList<T> before, IReadOnlyList<T> after) =>
+        before.SequenceEqual(after);
+}
+
 /// <summary>The result of one execution of a query.</summary>
 /// <param name="Index">The index that the next blocking query waits on.</param>
 /// <param name="Value">The value, which has the query's type.</param>
