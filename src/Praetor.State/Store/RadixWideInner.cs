@@ -12,23 +12,8 @@ internal sealed class RadixInner48 : RadixInner
     private Places _places;
     private Children48 _children;
 
-    public RadixInner48(RadixInner16 origin, long stamp)
-        : base(origin, stamp)
-    {
-        var position = 0;
-        for (var branch = 0; branch <= byte.MaxValue; branch++)
-        {
-            if (origin.Child((byte)branch) is { } child)
-            {
-                Add((byte)branch, child);
-                position++;
-            }
-        }
-
-        Invariant.Check(position == origin.Count, "A node that grows keeps its children.");
-    }
-
-    public RadixInner48(RadixInner256 origin, long stamp)
+    /// <summary>Takes the children of a smaller node that grows, or of a larger node that shrinks.</summary>
+    public RadixInner48(RadixInner origin, long stamp)
         : base(origin, stamp)
     {
         for (var branch = 0; branch <= byte.MaxValue; branch++)
@@ -38,6 +23,8 @@ internal sealed class RadixInner48 : RadixInner
                 Add((byte)branch, child);
             }
         }
+
+        Invariant.Check(Count == origin.Count, "A node that changes its size keeps its children.");
     }
 
     private RadixInner48(RadixInner48 origin, long stamp)
