@@ -77,7 +77,7 @@ async function startProvider(redirectUri: string): Promise<string> {
 
 function startAgent(name: string, host: number, role: object): Agent {
   const address = `${network}.${host}`;
-  const directory = process.env.PRAETOR_UI_DIR;
+  const uiDirectory = process.env.PRAETOR_UI_DIR;
   const config = {
     node_name: name,
     datacenter: 'dc1',
@@ -92,7 +92,7 @@ function startAgent(name: string, host: number, role: object): Agent {
     gossip_lan: { suspicion_mult: 10 },
     autopilot: { last_contact_threshold: '5s', cleanup_dead_servers: false },
     ui_config: {
-      ...(directory ? { dir: resolve(directory) } : { enabled: true }),
+      ...(uiDirectory ? { dir: resolve(uiDirectory) } : { enabled: true }),
       metrics_provider: 'prometheus',
       metrics_proxy: { base_url: `http://${metricsAddress}` },
       dashboard_url_templates: {
