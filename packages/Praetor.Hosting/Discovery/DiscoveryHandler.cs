@@ -40,7 +40,12 @@ internal sealed partial class DiscoveryHandler(
 
     private static bool MayBeService(Uri? url) =>
         url is { IsAbsoluteUri: true, Host: var host, HostNameType: UriHostNameType.Dns or UriHostNameType.Basic }
-        && (host.StartsWith('_') || !host.Contains('.') || host.EndsWith(".consul", StringComparison.Ordinal));
+        && (
+            host.StartsWith('_')
+            || !host.Contains('.')
+            || host.EndsWith(".consul", StringComparison.Ordinal)
+            || host.EndsWith(".consul.", StringComparison.Ordinal)
+        );
 
     // SocketsHttpHandler reports its ConnectTimeout as a cancellation with a TimeoutException inside.
     private static bool WasNotSent(Exception failure) =>
