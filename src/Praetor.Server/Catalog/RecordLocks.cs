@@ -44,7 +44,11 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
         try
         {
             // Wait even if the client disconnects, because each later write waits only for its predecessor.
-            await Task.WhenAll(earlier);
+            // Task.WhenAll would continue on the thread pool, which the simulator does not control.
+            foreach (var released in earlier)
+            {
+                await released;
+            }
 
             // A client controls the length of the queue, so a queued write must not keep revoked permissions.
             hold.Denial =
