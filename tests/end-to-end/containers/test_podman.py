@@ -45,8 +45,12 @@ def test_registrator_follows_podman():
     wait_for_services(
         "the registrator registers the containers that start", web=web, job=job, shop=f"dock-1:shop:80 {HOST}:8083"
     )
-    run_shell("podman exec web touch /well; podman healthcheck run web")
-    wait_until(lambda: agent.get("/v1/health/service/web?passing").json, "the check of a healthy container passes")
+    # Podman 4.3 sends the event of a health check before it stores the result (its issue 19237), so only the event of
+    # the next check is sure to show that result. The wait is shorter than the registrator's period of listing.
+    run_shell("podman exec web touch /well; podman healthcheck run web; podman healthcheck run web")
+    wait_until(
+        lambda: agent.get("/v1/health/service/web?passing").json, "the check of a healthy container passes", seconds=30
+    )
     run_shell("podman exec -d job touch /end; podman wait job; podman kill shop")
     wait_for_services("a killed container loses its service, and a failed container keeps it", web=web, job=job)
     api.kill()
