@@ -46,7 +46,9 @@ rejected 'the name c1 is in use' -node c1 "$for_clients"
 # Another cluster, in the foreground. Then its server offers our CA, which is public, without a certificate of it.
 mkdir "$work/open" && echo 'encrypt_verify_incoming = false' >"$work/open/server.hcl"
 output 'overrides the encryption' fails on rogue consul init -config-dir "$work/open" -data-dir "$work/open-data"
-output 'have been removed' fails on rogue consul init -node 'no.name' -config-dir "$work/other" -data-dir "$work/other-data"
+output 'node must consist of' fails on rogue consul init -node 'no.name' -config-dir "$work/other" -data-dir "$work/other-data"
+# This attempt fails at its last step, when it cannot print the management token.
+output 'have been removed' fails on rogue sh -c 'exec consul init "$@" >/dev/full' sh -config-dir "$work/other" -data-dir "$work/other-data"
 on rogue consul init -config-dir "$work/other" -data-dir "$work/other-data" >>"$work/rogue.log" 2>&1 &
 started+=($!)
 echo $! >"$work/rogue.pid"
