@@ -3,6 +3,7 @@
 import os
 import re
 import shutil
+import ssl
 import subprocess
 
 import pytest
@@ -13,12 +14,14 @@ from harness.agents import Agent
 from harness.clusters import start_cluster
 from harness.files import REPOSITORY, get_binary, make_directory
 from harness.sandbox import describe_logs, enter_sandbox
+from harness.tls_sockets import IsolatedTlsSocket
 
 
 @pytest.fixture(autouse=True)
 def sandbox(monkeypatch):
     """The private network of the test. The value is its temporary directory, which is also the working directory."""
     monkeypatch.setenv("PRAETOR_BINARY", os.path.abspath(get_binary()))
+    monkeypatch.setattr(ssl.SSLContext, "sslsocket_class", IsolatedTlsSocket)
     with enter_sandbox() as directory:
         monkeypatch.chdir(directory)
         yield directory
