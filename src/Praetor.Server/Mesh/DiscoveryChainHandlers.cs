@@ -52,9 +52,10 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
             return RpcError.Invalid($"failed to compile discovery chain: {fault}");
         }
 
-        if (view.VirtualIPs(watch, request.Name) is { } addresses)
+        var (addressed, addresses) = view.VirtualIPs(watch, request.Name);
+        index = Math.Max(index, addressed);
+        if (addresses is not null)
         {
-            index = Math.Max(index, addresses.ModifyIndex);
             chain = chain with
             {
                 AutoVirtualIPs = [view.FindVirtualIP(request.Name, peer: "")],

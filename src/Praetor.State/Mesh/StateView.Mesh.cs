@@ -45,12 +45,16 @@ public sealed partial class StateView
     public IReadOnlyList<CAProviderState> CAProviderStates =>
         ToList(Schema.CAProviderStates.Prefix(_view, [])).ConvertAll(static state => state.Value);
 
-    /// <summary>The virtual addresses of one of our own services; null if it has none.</summary>
-    public ServiceVirtualIP? VirtualIPs(WatchSet? watch, string service)
+    /// <summary>
+    /// The virtual addresses of one of our own services; null if it has none. The index is then that of the last change
+    /// to any virtual address, so that it rises when the service loses its address.
+    /// </summary>
+    public Indexed<ServiceVirtualIP?> VirtualIPs(WatchSet? watch, string service)
     {
         var key = Keys.Create("", service);
         watch?.AddKey(this, Schema.VirtualIPs.Tree, key);
-        return Schema.VirtualIPs.Find(_view, key);
+        var addresses = Schema.VirtualIPs.Find(_view, key);
+        return new(addresses?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.VirtualIPs), addresses);
     }
 
     /// <summary>

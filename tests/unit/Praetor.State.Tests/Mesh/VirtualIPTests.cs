@@ -35,6 +35,18 @@ public sealed class VirtualIPTests
         Assert.Equal((false, true), (HasAddress("a"), HasAddress("b")));
     }
 
+    // A discovery chain lost its address without a new index, so a blocking query kept the released address.
+    [Fact]
+    public void The_index_rises_when_a_service_loses_its_virtual_IP()
+    {
+        SetGateway("out", "a");
+        var before = _state.Now.VirtualIPs(null, "a");
+        SetGateway("out");
+        var after = _state.Now.VirtualIPs(null, "a");
+        Assert.Null(after.Value);
+        Assert.True(after.Index > before.Index);
+    }
+
     [Fact]
     public void Virtual_IP_of_a_dropped_service_is_kept_while_a_proxy_serves_it()
     {
@@ -175,5 +187,5 @@ public sealed class VirtualIPTests
         _state.Apply(it => it.SetConfigEntry(new ConfigEntry(ConfigEntryKinds.TerminatingGateway, content)));
     }
 
-    private bool HasAddress(string service) => _state.Now.VirtualIPs(null, service) is not null;
+    private bool HasAddress(string service) => _state.Now.VirtualIPs(null, service).Value is not null;
 }
