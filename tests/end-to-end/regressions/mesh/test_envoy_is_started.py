@@ -83,7 +83,7 @@ def test_envoy_is_started(acl_agent):
     )
     for flags in (), ("-ignore-envoy-compatibility",):
         run = run_envoy("-envoy-binary", "/none", *flags)
-        assert run.returncode == 1 and "/none: No such file" in run.err, "a missing program is named"
+        assert run.returncode == 1 and "/none: no such file" in run.err, "a missing program is named"
 
     def register_gateway(*flags):
         run = acl_agent.run_root_cli(
