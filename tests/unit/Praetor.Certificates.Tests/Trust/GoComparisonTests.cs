@@ -140,8 +140,14 @@ public sealed class GoComparisonTests
     {
         try
         {
-            var own = OwnCertificate.FromPem(chain.Certificates, chain.Key);
-            return own.Chain.TrueForAll(static it => it.Signature.IsSupported) ? own : null;
+            // Go accepts a SHA-1 signature on a certificate that is itself a trusted CA, but OpenSSL does not send it.
+            var own = OwnCertificate.Parse(chain.Certificates, chain.Key, trust: null);
+            if (!own.Chain.TrueForAll(static it => it.Signature.IsSupported))
+            {
+                return null;
+            }
+
+            return own.Fault is null ? own : throw new CryptographicException(own.Fault);
         }
         catch (CryptographicException)
         {
