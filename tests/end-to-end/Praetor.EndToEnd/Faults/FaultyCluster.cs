@@ -92,9 +92,19 @@ internal sealed class FaultyCluster : IAsyncDisposable
     public Task IsolateAsync(int server, bool sends = false, bool receives = false) =>
         Task.WhenAll(Paths(server, sends, receives).Select(path => _network.CutAsync(path.From, path.To)));
 
-    /// <summary>Heals what <see cref="IsolateAsync"/> with the same arguments cut.</summary>
-    public Task HealAsync(int server, bool sends = false, bool receives = false) =>
-        Task.WhenAll(Paths(server, sends, receives).Select(path => _network.HealAsync(path.From, path.To)));
+    /// <summary>
+    /// Heals what <see cref="IsolateAsync"/> with the same arguments cut, and lets the server join the others again.
+    /// They may have missed its refutation. The leader could then remove the server during the next fault, which would
+    /// leave no majority.
+    /// </summary>
+    public async Task HealAsync(int server, bool sends = false, bool receives = false)
+    {
+        await Task.WhenAll(Paths(server, sends, receives).Select(path => _network.HealAsync(path.From, path.To)));
+        foreach (var other in Enumerable.Range(0, Count).Where(other => other != server))
+        {
+            await Servers[server].PutAsync($"/v1/agent/join/{ClusterNetwork.FormatAddress(other)}", "");
+        }
+    }
 
     /// <summary>Changes the system calls that a server makes for its disk.</summary>
     /// <param name="server">The server.</param>
