@@ -60,7 +60,7 @@ stage_xds() {
   once build
   use_executable
   use_own_network
-  local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,peer-failover,protocol/acl-*')
+  local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,peer-failover,protocol/acl-*,protocol/wildcard-*')
   local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
   if is_full; then recordings=() bootstraps=(); fi
   # More agents that start at once beside another stage can exceed the 8 s that establishing a peering may take.

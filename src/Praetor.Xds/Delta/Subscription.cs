@@ -42,12 +42,12 @@ internal sealed class Subscription
     private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
 
     /// <param name="first">
-    /// The first request of the type. If it names no resource or the wildcard, the proxy subscribes to all resources for
-    /// as long as the stream lasts.
+    /// The first request of the type. If it names no resource, the proxy subscribes to all resources for as long as the
+    /// stream lasts. As in Consul, <c>*</c> is an ordinary name (the recording <c>protocol/wildcard-star</c>).
     /// </param>
     public Subscription(DeltaRequest first)
     {
-        _wantsAll = first.Subscribe.Count == 0 || first.Subscribe.Contains("*");
+        _wantsAll = first.Subscribe.Count == 0;
         foreach (var (name, version) in first.InitialVersions)
         {
             SetVersion(name, version);
