@@ -35,7 +35,7 @@ internal sealed class Departure(SerfCore core)
             return;
         }
 
-        if (core.Swim.IsNameTaken)
+        if (core.Swim.IsNameTaken || (core.Swim.IsNameUnchecked && HasOthers()))
         {
             // Leave messages carry only a name, so the pool would conclude that the other member with this name has
             // left.

@@ -16,6 +16,8 @@ internal sealed class StateExchange
     private readonly SwimCore _core;
     private readonly Dictionary<long, OpenExchange> _exchanges = [];
     private long _lastStream;
+    private bool _hasTriedToJoin;
+    private bool _hasJoined;
 
     public StateExchange(SwimCore core)
     {
@@ -25,6 +27,9 @@ internal sealed class StateExchange
     }
 
     public TimeSpan NextDeadline { get; private set; }
+
+    /// <summary>Whether this node has begun at least one join, and none has succeeded so far.</summary>
+    public bool AwaitsFirstJoin => _hasTriedToJoin && !_hasJoined;
 
     public void Tick()
     {
@@ -51,6 +56,7 @@ internal sealed class StateExchange
             return;
         }
 
+        _hasTriedToJoin = true;
         Open(new OpenExchange(join.Address, join.Node, join.Request, IsPing: false), LocalState(isJoin: true));
     }
 
@@ -141,6 +147,7 @@ internal sealed class StateExchange
     {
         if (exchange.Join is { } request)
         {
+            _hasJoined |= error is null;
             _core.Effects.Joins.Add(new JoinEnd(request, error));
         }
         else if (error is not null && !exchange.IsPing)

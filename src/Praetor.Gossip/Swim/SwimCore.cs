@@ -25,6 +25,7 @@ internal sealed class SwimCore
     private readonly StateExchange _exchange;
     private Broadcast? _leaveBroadcast;
     private uint _lastSequence;
+    private bool _wasPinged;
 
     /// <param name="options">The configuration of this node.</param>
     /// <param name="application">Serf, or a stub in tests.</param>
@@ -86,6 +87,12 @@ internal sealed class SwimCore
     /// once per probe interval.
     /// </summary>
     public bool IsNameTaken { get; set; }
+
+    /// <summary>
+    /// Whether this node cannot know yet if its name is taken, because none of its joins has succeeded and nobody has
+    /// pinged it. It may still know other nodes, if they have joined through it.
+    /// </summary>
+    public bool IsNameUnchecked => _exchange.AwaitsFirstJoin && !_wasPinged;
 
     /// <summary>Whether the leave message was sent often enough, or there are no other nodes.</summary>
     public bool HasLeft => IsLeaving && (_leaveBroadcast is null or { IsFinished: true } || !Table.HasOthers());
@@ -192,6 +199,7 @@ internal sealed class SwimCore
                 if (ping.Node.Length == 0 || ping.Node == Options.Name)
                 {
                     IsNameTaken = false;
+                    _wasPinged = true;
                     var payload = Application.AckPayload();
                     Send(
                         ReplyTo(from, ping.Source),

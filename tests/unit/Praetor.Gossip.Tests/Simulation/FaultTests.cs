@@ -48,6 +48,14 @@ public sealed class FaultTests
     public void Members_survive_stalls_restarts_and_copies_of_themselves_in_forty_runs() =>
         Parallel.ForEach(TestSeeds.Range(1, 40), static seed => MemberScenario.Run(seed));
 
+    /// <summary>
+    /// Bug: a copy of a member joined through a stalled member, so it never learned that its name was taken. A
+    /// restarted member then joined the copy, and spread the copy's leave messages, which counted against the original.
+    /// </summary>
+    [Fact]
+    public void Copy_that_leaves_before_its_join_has_succeeded_does_not_harm_the_original() =>
+        MemberScenario.Run(20271721);
+
     [Theory]
     [InlineData(0, 1.8)]
     [InlineData(0.1, 2.0)]

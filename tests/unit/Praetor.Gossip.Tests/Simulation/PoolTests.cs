@@ -91,6 +91,32 @@ public sealed class PoolTests
     }
 
     /// <summary>
+    /// Only a member that cannot know whether its name is taken leaves silently. The first member of a pool has never
+    /// joined, and the joins of a member with <c>retry_join</c> can fail for as long as it runs.
+    /// </summary>
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 3)]
+    public void Member_that_others_have_joined_announces_its_leave(bool hasFailedToJoin, int secondsInPool)
+    {
+        var first = new GossipMember(_network, 0, SwimProfile.Lan);
+        var second = new GossipMember(_network, 1, SwimProfile.Lan);
+        if (hasFailedToJoin)
+        {
+            first.Join(new GossipMember(_network, 2, SwimProfile.Lan) { IsDown = true });
+        }
+
+        second.Join(first);
+        Assert.True(_network.RunUntil(() => second.Joins.Count > 0, TimeSpan.FromSeconds(1)));
+        _network.Run(TimeSpan.FromSeconds(secondsInPool));
+
+        first.Step(new SerfInput.Leave());
+        _network.Run(TimeSpan.FromSeconds(15));
+
+        Assert.Equal(MemberStatus.Left, second.GetStatus(first));
+    }
+
+    /// <summary>
     /// Bug: the copy of a host was admitted, took over the original's node, and made the joins of all other agents
     /// fail.
     /// </summary>
