@@ -4,6 +4,7 @@ using Praetor.Foundation.Diagnostics;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
 
@@ -167,14 +168,18 @@ internal sealed class CallServer(
         // A read can wait for minutes, so the read of an anonymous client must not stay charged to the memory budget of
         // normal clients.
         using var anonymous = client.IsAnonymous ? client.NewClaim(CallLimits.FreeBytes) : null;
+
+        // A small probe is already decoded and gets its reply at once. If it waited for memory, a busy leader would
+        // count as unreachable.
         if (
-            await admission.ClaimAsync(
+            decoded is not ProbeRequest
+            && await admission.ClaimAsync(
                 request,
                 served.Messages.Decoded,
                 anonymous ?? served.Claim,
                 served.Deadline.Token
-            ) is
-            { } rejection
+            )
+                is { } rejection
         )
         {
             return rejection;

@@ -10,6 +10,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
 using Praetor.Model.Kv;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Tests.Yamux;
@@ -283,6 +284,23 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         Assert.InRange(_queue.Memory.AnonymousBuffers.Held, 500_000, 600_000);
     }
 
+    /// <summary>
+    /// Bug: a probe has no token, and its padding made it wait for the memory of anonymous clients. Anonymous load
+    /// thereby made the probes of the leader time out, and the followers asked the leader to step down.
+    /// </summary>
+    [Fact]
+    public async Task Probe_gets_its_reply_when_other_clients_have_used_up_the_memory_budgets()
+    {
+        using var normal = Admission.NewClaim();
+        using var anonymous = _queue.GetClient("anonymous", IPAddress.Broadcast).NewClaim(bytesFree: 0);
+        Assert.True(normal.TryResize(normal.BytesMax) && anonymous.TryResize(anonymous.BytesMax));
+        _queue.Timeout = TimeSpan.Zero;
+
+        var result = await _client.CallAsync(StatusMethods.Probe, ProbeRequest.Padded, _stop.Token);
+
+        Assert.Null(result.Error);
+    }
+
     /// <summary>Bug: the client of a write got "stream reset", and could not know that a retry was safe.</summary>
     [Theory]
     [InlineData(10_000)]
@@ -467,6 +485,11 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
+        if (request is ProbeRequest probe)
+        {
+            return (TReply)(object)new ProbeReply { Padding = probe.Padding };
+        }
+
         var requested = Assert.IsType<KeyRequest>(request);
         _traced.Add(Spans.Current is not null);
         if (requested.MinQueryIndex > 0)

@@ -1,5 +1,7 @@
 using System.IO.Pipelines;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Operations;
 using Praetor.Rpc.Yamux;
 using Xunit;
 
@@ -135,6 +137,24 @@ public sealed class YamuxSessionTests : IAsyncDisposable
 
         Assert.False(writing.IsCompleted);
         await stop.CancelAsync();
+        await running;
+        await Assert.ThrowsAsync<YamuxException>(() => writing);
+    }
+
+    /// <summary>Bug: a probe was a few bytes too long to bypass the writers of large replies.</summary>
+    [Fact]
+    public async Task Probe_does_not_wait_for_the_writers_of_large_frames()
+    {
+        var (session, _, running) = Listening();
+        await using var large = await session.OpenAsync(CancellationToken.None);
+        await using var small = await session.OpenAsync(CancellationToken.None);
+        large.WindowUpdated(uint.MaxValue);
+        var writing = large.WriteAsync(new byte[2 << 20]).AsTask();
+
+        var probing = small.WriteAsync(WireRecords.Encode(ProbeRequest.Padded)).AsTask();
+
+        Assert.Equal((false, true), (writing.IsCompleted, probing.IsCompletedSuccessfully));
+        _stop.Cancel();
         await running;
         await Assert.ThrowsAsync<YamuxException>(() => writing);
     }
