@@ -89,7 +89,7 @@ internal sealed class SwimCore
     public bool IsNameTaken { get; set; }
 
     /// <summary>
-    /// Whether this node cannot know yet if its name is taken, because none of its joins has succeeded and nobody has
+    /// Whether this node cannot know yet if its name is taken, because none of its joins has succeeded and no node has
     /// pinged it. It may still know other nodes, if they have joined through it.
     /// </summary>
     public bool IsNameUnchecked => _exchange.AwaitsFirstJoin && !_wasPinged;
