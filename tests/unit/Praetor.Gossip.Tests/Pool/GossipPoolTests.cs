@@ -366,6 +366,8 @@ public sealed class GossipPoolTests
         {
             var members = await world.StartPoolAsync(2);
             var (here, pool) = (members[0], members[0].Pool);
+            // While its first join is pending, a member waits for its leave to spread only if it has been pinged.
+            await world.PassAsync(TimeSpan.FromSeconds(3));
             world.Network.GetSide = static address => address.GetAddressBytes()[3];
             Task[] waiting =
             [
