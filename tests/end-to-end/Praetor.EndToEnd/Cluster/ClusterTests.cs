@@ -99,6 +99,12 @@ public sealed class ClusterTests
         await Task.WhenAll(servers.Select(server => server.StartAsync()));
         await client.StartAsync();
         await PutAsync(0);
+        // A stream begins with the server's own state, and a follower applies a write later than the leader.
+        await Eventually.HoldsAsync(
+            "the first server has applied the write",
+            () => first.Http.GetStringAsync("/v1/kv/?keys&stale"),
+            static keys => keys.Contains("w/0", StringComparison.Ordinal)
+        );
         using var original = await OpenAsync(first, cursor: "");
         Assert.Equal(["reset", "state", "synced"], (await original.ReadUntilAsync("synced")).Select(it => it.Name));
         for (var key = 1; key <= 10; key++)
