@@ -33,7 +33,10 @@ def read_keyring(machine):
 
 
 def wait_for_voters(server):
-    wait_until(lambda: server.get("/v1/status/peers").text.count(":8300") == 3, "three servers vote")
+    def count_voters():
+        return sum(it["Voter"] for it in server.manage("GET", "/v1/operator/raft/configuration?stale")["Servers"])
+
+    wait_until(lambda: count_voters() == 3, "three servers vote")
 
 
 def assert_restore_fails(backup, key, words, machine=None):
