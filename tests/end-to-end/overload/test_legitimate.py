@@ -173,7 +173,7 @@ def test_restore_of_130_mib():
     small.kill()
     new = start_agent(0, 512)
     assert_all_succeed(lambda it: call(new, "PUT", "/v1/snapshot", it), [archive], threads=1)
-    # The snapshot has the old server's node under the same name. No session can be created while the new server
+    # The snapshot has the old server's node under the same name. Creating a session can fail while the new server
     # replaces that node (docs/known-issues.md).
     node_id = new.get("/v1/agent/self").json["Config"]["NodeID"]
     wait_until(
