@@ -69,14 +69,20 @@ internal static class MemberRegistration
     /// node take the name of a critical node. Returns null if the IDs match or the old node is not healthy.
     /// </summary>
     public static RegisterRequest? Replaced(StateView snapshot, SerfMember member, string datacenter) =>
-        member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id
-        && snapshot.FindNodeByName(member.Name, peer: "") is { ID.Length: > 0 } node
-        && !NameCase.Same(node.ID, id)
+        FindPredecessor(snapshot, member) is { } node
         && FindSerfHealth(snapshot, node.Name) is not (null or HealthStatus.Critical)
             ? Critical(member, datacenter) with
             {
                 ID = node.ID,
             }
+            : null;
+
+    /// <summary>Returns the node that has the member's name but another ID, or null.</summary>
+    public static Node? FindPredecessor(StateView snapshot, SerfMember member) =>
+        member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id
+        && snapshot.FindNodeByName(member.Name, peer: "") is { ID.Length: > 0 } node
+        && !NameCase.Same(node.ID, id)
+            ? node
             : null;
 
     /// <summary>

@@ -10,7 +10,8 @@ namespace Praetor.Server.Sessions;
 /// <summary>
 /// Holds a new session until the leader has registered the <c>serfHealth</c> check of its node. An agent serves
 /// requests as soon as it knows a leader, which is a few writes earlier. A lock in that window would fail with "Missing
-/// check 'serfHealth' registration".
+/// check 'serfHealth' registration". The check of an earlier node with the agent's name does not count, because the
+/// leader marks that check as critical before it replaces the node.
 /// </summary>
 internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvider time)
 {
@@ -18,14 +19,14 @@ internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvi
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Waits only if the session needs the check, the catalog lacks it, and gossip knows the node as alive.
+    /// Waits only if the session needs the check, gossip knows the agent as alive, and the catalog lacks its check.
     /// </summary>
     public async ValueTask WaitAsync(Session session, CancellationToken cancellationToken)
     {
         if (
-            store.View().FindCheck(session.Node, MemberRegistration.SerfHealth, peer: "") is not null
-            || !(session.NodeChecks ?? []).Concat(session.Checks ?? []).Contains(MemberRegistration.SerfHealth)
-            || lan.View.Find(session.Node) is not { Status: MemberStatus.Alive }
+            !(session.NodeChecks ?? []).Concat(session.Checks ?? []).Contains(MemberRegistration.SerfHealth)
+            || lan.View.Find(session.Node) is not { Status: MemberStatus.Alive } member
+            || IsRegistered(store.View(), member)
         )
         {
             return;
@@ -36,7 +37,9 @@ internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvi
         while (true)
         {
             using var watch = new WatchSet();
-            if (IsRegistered(session.Node, watch) || !await watch.WaitAsync(ended.Token))
+            var view = store.View();
+            view.NodeChecks(watch, member.Name, peer: "");
+            if (IsRegistered(view, member) || !await watch.WaitAsync(ended.Token))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 return;
@@ -44,9 +47,7 @@ internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvi
         }
     }
 
-    private bool IsRegistered(string node, WatchSet watch) =>
-        store
-            .View()
-            .NodeChecks(watch, node, peer: "")
-            .Value.Any(static check => check.CheckID == MemberRegistration.SerfHealth);
+    private static bool IsRegistered(StateView view, SerfMember member) =>
+        view.FindCheck(member.Name, MemberRegistration.SerfHealth, peer: "") is not null
+        && MemberRegistration.FindPredecessor(view, member) is null;
 }

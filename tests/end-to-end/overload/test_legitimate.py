@@ -172,15 +172,11 @@ def test_restore_of_130_mib():
     )
     small.kill()
     new = start_agent(0, 512)
-    assert_all_succeed(lambda it: call(new, "PUT", "/v1/snapshot", it), [archive], threads=1)
-    # The snapshot has the old server's node under the same name. Creating a session can fail while the new server
-    # replaces that node (docs/known-issues.md).
-    node_id = new.get("/v1/agent/self").json["Config"]["NodeID"]
-    wait_until(
-        lambda: any(it["Node"]["ID"] == node_id for it in new.get("/v1/health/service/consul?passing").json),
-        "the new server has replaced the node of the old server",
+    assert_all_succeed(
+        lambda it: call(new, "PUT", *it),
+        [("/v1/snapshot", archive), ("/v1/session/create", {}), ("/v1/kv/new", "x")],
+        threads=1,
     )
-    assert_all_succeed(lambda it: call(new, "PUT", *it), [("/v1/session/create", {}), ("/v1/kv/new", "x")], threads=1)
 
 
 def test_limited_token_at_full_speed():
