@@ -78,7 +78,7 @@ internal sealed class ServerCore
         Quota = new StateQuota(Store, LockDelays, settings, Time, Logger<StateQuota>());
         VersionLimits = new VersionLimits(Store, Raft, Directory);
         VersionGate = new VersionGate(Raft, VersionLimits, settings, Logger<VersionGate>());
-        Proposals = new Proposals(Raft, Quota, VersionGate);
+        Proposals = new Proposals(Raft, Store, Quota, VersionGate);
         RecordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
         ConfigEntryWrites = new ConfigEntryWrites(Store, Proposals, VersionLimits);
 

@@ -20,13 +20,15 @@ internal sealed partial class AutopilotDefaults(
 
     private async ValueTask RoundAsync(CancellationToken cancellationToken)
     {
-        if (store.View().AutopilotConfig(null).Value is not null)
+        var view = store.View();
+        if (view.AutopilotConfig(null).Value is not null)
         {
             return;
         }
 
         var request = new AutopilotSetConfigRequest { Config = settings.Autopilot };
-        var result = await proposals.ProposeConditionalAsync(
+        var result = await proposals.ProposeUnlessRestoredAsync(
+            view.Version,
             MessageType.Autopilot,
             request,
             CommandAuthor.None,

@@ -62,13 +62,13 @@ internal sealed class BuiltInProvider(
         if (root.Length == 0)
         {
             // Serial numbers start at the index of this log entry.
-            await store.SetAsync(record, author, cancellationToken);
+            await store.SetAsync(state, record, author, cancellationToken);
             var terms = await store.NewTermsAsync(settings.RootCertTTL.ToTimeSpan(), author, cancellationToken);
             var names = CANames.CreateForPrimary(Name, state.TrustDomain, seams.Ids);
             root = _issuer.Sign(new(CertificateRole.Root, publicKey, names, terms), new Signer(key, null));
         }
 
-        await store.SetAsync(record with { PrivateKey = key, RootCert = root }, author, cancellationToken);
+        await store.SetAsync(state, record with { PrivateKey = key, RootCert = root }, author, cancellationToken);
         return root;
     }
 
@@ -87,6 +87,7 @@ internal sealed class BuiltInProvider(
             _issuer.NewRequest(record.PrivateKey, names),
             (pem, root) =>
                 store.SetAsync(
+                    state,
                     record with
                     {
                         RootCert = root.RootCert,
@@ -134,8 +135,8 @@ internal sealed class BuiltInProvider(
         var key = NewKey();
         if (state.Signer is null && stored is not { IntermediateCert.Length: > 0 })
         {
-            await store.SetAsync(new CAProviderState { ID = id }, author, cancellationToken);
-            await store.SetAsync(new CAProviderState { ID = id, PrivateKey = key }, author, cancellationToken);
+            await store.SetAsync(state, new CAProviderState { ID = id }, author, cancellationToken);
+            await store.SetAsync(state, new CAProviderState { ID = id, PrivateKey = key }, author, cancellationToken);
         }
 
         return key;

@@ -13,8 +13,8 @@ namespace Praetor.Server.CA;
 
 /// <summary>
 /// Makes all changes to the CA, one at a time. Each change reads the state again and proposes only the difference. A
-/// leader therefore continues what an earlier leader began, whether that was Praetor or Consul, and a restored snapshot
-/// needs no special handling.
+/// leader therefore continues what an earlier leader began, whether that was Praetor or Consul. A restore aborts the
+/// change in progress at its next write.
 /// </summary>
 internal sealed partial class CAChanges(
     CAStore store,
@@ -173,7 +173,7 @@ internal sealed partial class CAChanges(
         {
             if (!IsSame(stored, wanted))
             {
-                await store.SetAsync(wanted, author, cancellationToken);
+                await store.SetAsync(state, wanted, author, cancellationToken);
             }
         }
         else if (settings.IsPrimary)
@@ -238,7 +238,12 @@ internal sealed partial class CAChanges(
                 var before = store.ReadNewest();
                 if (before.Configuration is null)
                 {
-                    await store.SetAsync(BuildFirstConfiguration(before, first), author, CancellationToken.None);
+                    await store.SetAsync(
+                        before,
+                        BuildFirstConfiguration(before, first),
+                        author,
+                        CancellationToken.None
+                    );
                     before = store.Read();
                 }
 
@@ -296,7 +301,7 @@ internal sealed partial class CAChanges(
             )
         )
         {
-            await store.DeleteProviderAsync(unused.ID, author, cancellationToken);
+            await store.DeleteProviderAsync(state, unused.ID, author, cancellationToken);
         }
 
         if (seams.Time.GetElapsedTime(_pruned) < PruningInterval)

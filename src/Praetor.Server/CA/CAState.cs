@@ -4,6 +4,7 @@ using Praetor.Mesh.Spiffe;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.State;
+using Praetor.State.Observers;
 
 namespace Praetor.Server.CA;
 
@@ -14,6 +15,7 @@ internal sealed class CAState
 {
     public CAState(StateView view, bool isPrimary)
     {
+        Version = view.Version;
         Configuration = view.CAConfiguration;
         (Roots, RootsIndex) = view.StoredCARoots();
         Providers = view.CAProviderStates;
@@ -28,6 +30,9 @@ internal sealed class CAState
         Intermediate = (isVault || !isPrimary) && Active?.IntermediateCerts is [.., var newest] ? newest : null;
         CanSign = isVault ? Settings is not null && Intermediate is not null : Signer is not null;
     }
+
+    /// <summary>Tells a later write whether a restore has replaced these records.</summary>
+    public StateVersion Version { get; }
 
     /// <summary>Null until a leader has stored a configuration.</summary>
     public CAConfiguration? Configuration { get; }

@@ -11,7 +11,10 @@ using static Praetor.Server.CA.CAException;
 namespace Praetor.Server.CA;
 
 /// <summary>Reads the CA's state, and proposes its log entries in Consul's format.</summary>
-/// <remarks>A proposal throws <see cref="CAException"/> if it fails, or if its condition does not hold.</remarks>
+/// <remarks>
+/// A proposal throws <see cref="CAException"/> if it fails, if its condition does not hold, or if a restore has
+/// replaced the state that the change has read.
+/// </remarks>
 internal sealed class CAStore(StateStore store, Proposals proposals, ServerSettings settings, TimeProvider time)
 {
     // As in Consul, certificates are backdated by this much, for hosts whose clock is behind.
@@ -48,10 +51,12 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     /// Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or matches the stored index.
     /// </summary>
     public ValueTask SetAsync(
+        CAState read,
         CAConfiguration configuration,
         CommandAuthor author,
         CancellationToken cancellationToken
-    ) => ProposeAsync(new CARequest { Op = "set-config", Config = new(configuration) }, author, cancellationToken);
+    ) =>
+        ProposeAsync(read, new CARequest { Op = "set-config", Config = new(configuration) }, author, cancellationToken);
 
     /// <summary>
     /// Replaces the roots, and the configuration if one is given, unless they have changed since they were read.
@@ -64,6 +69,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
         CancellationToken cancellationToken
     ) =>
         ProposeAsync(
+            read,
             new CARequest
             {
                 Op = configuration is null ? "set-roots" : "set-roots-config",
@@ -75,15 +81,27 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
             cancellationToken
         );
 
-    public ValueTask SetAsync(CAProviderState provider, CommandAuthor author, CancellationToken cancellationToken) =>
+    public ValueTask SetAsync(
+        CAState read,
+        CAProviderState provider,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
         ProposeAsync(
+            read,
             new CARequest { Op = "set-provider-state", ProviderState = new(provider) },
             author,
             cancellationToken
         );
 
-    public ValueTask DeleteProviderAsync(string id, CommandAuthor author, CancellationToken cancellationToken) =>
+    public ValueTask DeleteProviderAsync(
+        CAState read,
+        string id,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
         ProposeAsync(
+            read,
             new CARequest { Op = "delete-provider-state", ProviderState = new(new CAProviderState { ID = id }) },
             author,
             cancellationToken
@@ -113,11 +131,22 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
         );
     }
 
-    private async ValueTask ProposeAsync(CARequest request, CommandAuthor author, CancellationToken cancellationToken)
+    private async ValueTask ProposeAsync(
+        CAState read,
+        CARequest request,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
     {
         if (
             !GetValueOrThrow(
-                await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, author, cancellationToken)
+                await proposals.ProposeUnlessRestoredAsync(
+                    read.Version,
+                    MessageType.ConnectCA,
+                    request,
+                    author,
+                    cancellationToken
+                )
             )
         )
         {

@@ -9,12 +9,14 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
 using Praetor.Server.Versions;
+using Praetor.State;
+using Praetor.State.Observers;
 
 namespace Praetor.Server.Commands;
 
 /// <summary>Proposes commands to Raft and returns the result of applying them.</summary>
 /// <remarks>Each method whose command can carry a <see cref="CommandAuthor"/> requires one.</remarks>
-internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gate)
+internal sealed class Proposals(RaftNode raft, StateStore store, StateQuota quota, VersionGate gate)
 {
     /// <summary>The bytes by which the state may grow before it reaches its quota.</summary>
     public long RoomBytes => quota.BytesMax == 0 ? long.MaxValue : quota.BytesMax - quota.Bytes;
@@ -97,17 +99,37 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ProposeRecordAsync(
-            type,
+        ProposeRecordAsync(type, command, author, WasConditionMet, cancellationToken);
+
+    /// <summary>
+    /// Proposes a command that is correct only for the state that the caller has read, such as a default for a missing
+    /// record. Returns false if the command has a condition that did not hold.
+    /// </summary>
+    /// <remarks>
+    /// If a restore has replaced that state, the command could destroy restored records. The method then proposes
+    /// nothing and returns <see cref="RpcError.NoLeader"/>, so that the caller starts again as after an election.
+    /// </remarks>
+    public ValueTask<RpcResult<bool>> ProposeUnlessRestoredAsync<TCommand>(
+        StateVersion read,
+        MessageType type,
+        TCommand command,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
+        where TCommand : IWireRecord<TCommand> =>
+        gate.PassAsync<bool>(
             command,
-            author,
-            static result =>
-                result switch
-                {
-                    CommandResult.Applied => true,
-                    CommandResult.ConditionFailed => false,
-                    _ => throw Unexpected(result),
-                },
+            FeatureSearch.In(command),
+            async () =>
+                store.View().Version.Epoch == read.Epoch
+                    ? await ProposeAsync(
+                        type,
+                        Command.Encode(type, command),
+                        author,
+                        WasConditionMet,
+                        CancellationToken.None
+                    )
+                    : RpcError.NoLeader,
             cancellationToken
         );
 
@@ -201,6 +223,14 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gat
 
     private static EmptyReply ToEmptyReply(ApplyResult? result) =>
         result is CommandResult.Applied ? Nothing : throw Unexpected(result);
+
+    private static bool WasConditionMet(ApplyResult? result) =>
+        result switch
+        {
+            CommandResult.Applied => true,
+            CommandResult.ConditionFailed => false,
+            _ => throw Unexpected(result),
+        };
 
     private static InvariantException Unexpected(ApplyResult? result) =>
         new($"A command returned {result?.GetType().Name ?? "nothing"}, which its proposer does not expect.");

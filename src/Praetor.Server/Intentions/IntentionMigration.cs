@@ -3,7 +3,6 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
-using Praetor.Server.Acl.Objects;
 using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -42,7 +41,8 @@ internal sealed class IntentionMigration(
             var request = new ConfigEntryRequest(entry, ConfigEntryOp.Upsert, settings.Datacenter, "");
             if (
                 (
-                    await proposals.ProposeConditionalAsync(
+                    await proposals.ProposeUnlessRestoredAsync(
+                        view.Version,
                         MessageType.ConfigEntry,
                         request,
                         CommandAuthor.None,
@@ -56,7 +56,7 @@ internal sealed class IntentionMigration(
             }
         }
 
-        return await SwitchAsync(CommandAuthor.None, cancellationToken);
+        return await SwitchAsync(view, CommandAuthor.None, cancellationToken);
     }
 
     /// <summary>
@@ -72,7 +72,8 @@ internal sealed class IntentionMigration(
         CancellationToken cancellationToken
     )
     {
-        if (!store.View().HasLegacyIntentions || servers.HasServerWithoutFeatures())
+        var view = store.View();
+        if (!view.HasLegacyIntentions || servers.HasServerWithoutFeatures())
         {
             return null;
         }
@@ -93,7 +94,7 @@ internal sealed class IntentionMigration(
             result.TryGet(out var primary, out _)
             && primary is { Intentions: not { Count: > 0 }, ResultsFilteredByAcls: false }
             && primary.Index <= index
-            ? await SwitchAsync(CommandAuthor.None, cancellationToken)
+            ? await SwitchAsync(view, CommandAuthor.None, cancellationToken)
             : result.Error;
     }
 
@@ -132,14 +133,21 @@ internal sealed class IntentionMigration(
 
         // A write can arrive before the first leader has run the migration, so migrate now. Repeating the migration
         // changes only indexes.
-        return await SwitchAsync(author, cancellationToken);
+        return await SwitchAsync(view, author, cancellationToken);
     }
 
-    private ValueTask<RpcError?> SwitchAsync(CommandAuthor author, CancellationToken cancellationToken) =>
-        proposals.WriteAsync(
-            MessageType.Intention,
-            new IntentionRequest { Op = IntentionRequest.DeleteAll },
-            author,
-            cancellationToken
-        );
+    private async ValueTask<RpcError?> SwitchAsync(
+        StateView view,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
+        (
+            await proposals.ProposeUnlessRestoredAsync(
+                view.Version,
+                MessageType.Intention,
+                new IntentionRequest { Op = IntentionRequest.DeleteAll },
+                author,
+                cancellationToken
+            )
+        ).Error;
 }

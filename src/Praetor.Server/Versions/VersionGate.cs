@@ -20,6 +20,7 @@ namespace Praetor.Server.Versions;
 /// The gate is a reader-writer lock. A write that uses a feature shares the lock from its check until it is applied. A
 /// change of the version holds the lock alone, so it sees every earlier write in the state, and every later write sees
 /// the new version. The state machine cannot make this check, because an older server would apply a rejected entry.
+/// A restore also holds the lock alone.
 /// </remarks>
 internal sealed partial class VersionGate(
     RaftNode raft,
@@ -35,15 +36,16 @@ internal sealed partial class VersionGate(
     private readonly AsyncSlots _writes = new(WritesMax);
 
     /// <summary>Proposes a command that uses features, if the cluster version has them or can be raised.</summary>
+    /// <param name="features">Null for a command without features, which only must not overlap with a restore.</param>
     /// <param name="propose">Must wait for the outcome of the proposal, even if the client disconnects.</param>
     public async ValueTask<RpcResult<T>> PassAsync<T>(
         object command,
-        UsedFeatures features,
+        UsedFeatures? features,
         Func<ValueTask<RpcResult<T>>> propose,
         CancellationToken cancellationToken
     )
     {
-        if (features.Version > limits.Stored.Version)
+        if (features?.Version > limits.Stored.Version)
         {
             // The first write to a new cluster can arrive before the leader's first round.
             await RaiseAsync(cancellationToken);
@@ -54,7 +56,9 @@ internal sealed partial class VersionGate(
         _entrance.Release();
         try
         {
-            return ValidateVersion(command, features) ?? await propose();
+            return features is not null && ValidateVersion(command, features) is { } rejection
+                ? rejection
+                : await propose();
         }
         finally
         {
