@@ -60,7 +60,8 @@ def transfer_leadership(servers, target):
 
 def list_raft_peers(agent):
     """Returns the agent's own view of the Raft configuration. The list is empty if the request fails."""
-    return (agent.try_get("/v1/operator/raft/configuration?stale") or {"Servers": []})["Servers"]
+    configuration = agent.try_get("/v1/operator/raft/configuration?stale", headers=agent.management_headers)
+    return configuration["Servers"] if configuration else []
 
 
 def list_voters(agent):

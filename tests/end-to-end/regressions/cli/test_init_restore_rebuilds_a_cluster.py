@@ -10,6 +10,7 @@ import shutil
 
 import pytest
 
+from harness.clusters import list_voters
 from harness.files import make_directory
 from harness.machines import Machine
 from harness.waiting import wait_until
@@ -33,10 +34,7 @@ def read_keyring(machine):
 
 
 def wait_for_voters(server):
-    def count_voters():
-        return sum(it["Voter"] for it in server.manage("GET", "/v1/operator/raft/configuration?stale")["Servers"])
-
-    wait_until(lambda: count_voters() == 3, "three servers vote")
+    wait_until(lambda: len(list_voters(server)) == 3, "three servers vote")
 
 
 def assert_restore_fails(backup, key, words, machine=None):
