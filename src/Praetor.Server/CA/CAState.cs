@@ -4,7 +4,6 @@ using Praetor.Mesh.Spiffe;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.State;
-using Praetor.State.Observers;
 
 namespace Praetor.Server.CA;
 

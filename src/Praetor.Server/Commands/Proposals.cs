@@ -10,7 +10,6 @@ using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
 using Praetor.Server.Versions;
 using Praetor.State;
-using Praetor.State.Observers;
 
 namespace Praetor.Server.Commands;
 

@@ -1,7 +1,6 @@
 using Praetor.Foundation.Storage;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
 using Praetor.Server.Tests.CA;
 using Praetor.Server.Tests.Running;
 using Praetor.TestKit.Simulation;
