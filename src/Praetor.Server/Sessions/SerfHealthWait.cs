@@ -38,6 +38,8 @@ internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvi
         {
             using var watch = new WatchSet();
             var view = store.View();
+
+            // This read only sets up the watch. The replacement of a node also changes its checks.
             view.NodeChecks(watch, member.Name, peer: "");
             if (IsRegistered(view, member) || !await watch.WaitAsync(ended.Token))
             {

@@ -36,7 +36,7 @@ internal sealed partial class VersionGate(
     private readonly AsyncSlots _writes = new(WritesMax);
 
     /// <summary>Proposes a command that uses features, if the cluster version has them or can be raised.</summary>
-    /// <param name="features">Null for a command without features, which only must not overlap with a restore.</param>
+    /// <param name="features">Null if the command uses no feature. The gate then only excludes a restore.</param>
     /// <param name="propose">Must wait for the outcome of the proposal, even if the client disconnects.</param>
     public async ValueTask<RpcResult<T>> PassAsync<T>(
         object command,
