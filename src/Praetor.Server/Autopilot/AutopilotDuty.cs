@@ -64,8 +64,8 @@ internal sealed partial class AutopilotDuty(
 
         _nextHealth = now + HealthInterval;
 
-        // Send a heartbeat to every follower, so that the last contact time measures the connection's latency. It would
-        // otherwise include the heartbeat interval, which can exceed the threshold.
+        // Send a heartbeat to every follower, so that the reported last contact usually shows the connection's latency.
+        // It would otherwise include the heartbeat interval, and trigger the alerts of Consul's users.
         if (raft.View.Configuration.Servers is not [_])
         {
             await raft.ReadIndexAsync(cancellationToken);

@@ -131,11 +131,10 @@ internal static class AutopilotRules
     private static bool IsCurrent(AutopilotInput input, RaftProgress progress)
     {
         var leader = input.Progress[input.Leader];
-        // A single voter confirms a read by itself. The round has then sent no heartbeat, so the last contact may be a
-        // full heartbeat interval old.
-        var pause = input.RaftPeers.VoterCount == 1 ? HeartbeatIntervalMax : TimeSpan.Zero;
+        // The round's heartbeat waits only for a quorum. A slower follower can report just before that heartbeat
+        // arrives, and its last contact is then a full heartbeat interval old.
         return progress.LastContact is { } contact
-            && contact.ToTimeSpan() - pause <= input.Config.LastContactThreshold.ToTimeSpan()
+            && contact.ToTimeSpan() - HeartbeatIntervalMax <= input.Config.LastContactThreshold.ToTimeSpan()
             && progress.LastTerm == leader.LastTerm
             && progress.LastIndex + input.Config.MaxTrailingLogs >= leader.LastIndex;
     }

@@ -22,14 +22,18 @@ internal sealed partial class RaftPeersReconciler(
     ILogger<RaftPeersReconciler> logger
 )
 {
-    // The same interval as in Consul. It gives an operator time to remove a running server (`operator raft
-    // remove-peer`) and then stop it.
+    // The same interval as in Consul.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(60);
+
+    // A live server that was removed (`operator raft remove-peer`) is added again after this time. Gossip does not show
+    // whether it has restarted meanwhile. The delay lets an operator remove a running server and then stop it.
+    private static readonly TimeSpan ReturnDelay = TimeSpan.FromSeconds(10);
 
     // The retry delays after a failed change.
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
     private IReadOnlyList<GossipServer> _compared = [];
+    private ServerConfiguration _raftPeers = ServerConfiguration.Empty;
     private TimeSpan _next;
     private TimeSpan? _retryAt;
     private int _failures;
@@ -64,6 +68,13 @@ internal sealed partial class RaftPeersReconciler(
             await versions.AdaptToAsync(peer.Server, cancellationToken);
         }
 
+        var raftPeers = raft.View.Configuration;
+        if (_raftPeers.Servers.Any(it => raftPeers.Find(it.Id) is null) && now + ReturnDelay < _next)
+        {
+            _next = now + ReturnDelay;
+        }
+
+        _raftPeers = raftPeers;
         if (now >= _next)
         {
             (_compared, _next) = ([], now + Interval);
@@ -77,7 +88,8 @@ internal sealed partial class RaftPeersReconciler(
         ];
         if (due.Count == 0)
         {
-            _retryAt = null;
+            // Forget the servers that have disappeared, so that their return counts as a change.
+            (_compared, _retryAt) = (members, null);
             return;
         }
 

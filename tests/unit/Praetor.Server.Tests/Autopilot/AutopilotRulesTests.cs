@@ -30,8 +30,8 @@ public sealed class AutopilotRulesTests
     }
 
     [Theory]
-    [InlineData(201, 2, 100, false)]
-    [InlineData(200, 2, 100, true)]
+    [InlineData(1201, 2, 100, false)]
+    [InlineData(1200, 2, 100, true)]
     [InlineData(20, 1, 100, false)]
     [InlineData(20, 2, 49, false)]
     [InlineData(20, 2, 50, true)]
@@ -44,17 +44,18 @@ public sealed class AutopilotRulesTests
     }
 
     /// <summary>
-    /// Bug: servers that joined a single one got no vote while each round came late between two heartbeats.
+    /// Bug: a slightly slower follower reported just before the round's heartbeat, and counted as unhealthy. Servers
+    /// that joined a single voter, which sends no such heartbeat, got no vote.
     /// </summary>
     [Theory]
-    [InlineData(435, true)]
-    [InlineData(1201, false)]
-    public void Follower_of_a_single_voter_stays_healthy_between_regular_heartbeats(int contact, bool expected)
+    [InlineData(1)]
+    [InlineData(3)]
+    public void Follower_stays_healthy_between_regular_heartbeats(int voters)
     {
-        var progress = new RaftProgress(GoDuration.FromMilliseconds(contact), 2, 100);
-        var health = AutopilotRules.Health(Input(3, voters: 1, change: it => it[Id(2)] = progress), before: null);
+        var progress = new RaftProgress(GoDuration.FromMilliseconds(495), 2, 100);
+        var health = AutopilotRules.Health(Input(3, voters: voters, change: it => it[Id(2)] = progress), before: null);
 
-        Assert.Equal(expected, health.Servers[1].IsHealthy);
+        Assert.True(health.Servers[1].IsHealthy);
     }
 
     [Fact]

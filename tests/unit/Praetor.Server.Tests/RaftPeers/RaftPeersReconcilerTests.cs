@@ -1,4 +1,5 @@
 using Praetor.Consensus;
+using Praetor.Model.Operations;
 using Praetor.Server.Tests.Running;
 using Xunit;
 
@@ -7,6 +8,26 @@ namespace Praetor.Server.Tests.RaftPeers;
 /// <summary>Goal: the Raft cluster follows gossip. Method: whole servers, connected in memory.</summary>
 public sealed class RaftPeersReconcilerTests
 {
+    /// <summary>Bug: the server waited up to a minute for the full reconciliation, even after its restart.</summary>
+    [Fact]
+    public async Task Live_server_that_was_removed_is_added_again_before_the_full_reconciliation()
+    {
+        await using var cluster = new ServerCluster();
+        var leader = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        var id = (await cluster.StartAsync(new ClusterServerOptions("b", 8402))).Options.Id;
+        await cluster.UntilAsync("b votes", () => leader.Raft.Configuration.IsVoter(id));
+
+        var request = new RaftPeerRequest { ID = id.Value };
+        await cluster.UntilAsync(
+            "b is removed",
+            async () =>
+                (await leader.Link.CallAsync(OperatorMethods.RaftRemovePeerByID, request, default)).Error is null
+        );
+
+        // The timeout of this wait is shorter than the interval of the full reconciliation.
+        await cluster.UntilAsync("b is a peer again", () => leader.Raft.Configuration.Find(id) is not null);
+    }
+
     [Fact]
     public async Task A_server_that_joins_is_added_and_one_that_leaves_is_removed()
     {
