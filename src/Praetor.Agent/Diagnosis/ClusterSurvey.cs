@@ -73,11 +73,12 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     }
 
     /// <summary>A server that waits to become a Raft peer has no leader, but that is not a fault.</summary>
-    private static List<(AgentStatus, string?)> JoinFaults(List<AgentStatus> servers, ServerResponse[] responses) =>
+    private static List<(AgentStatus, ServerFault)> JoinFaults(List<AgentStatus> servers, ServerResponse[] responses) =>
         servers.ConvertAll(server =>
             (
                 server,
                 Array.Find(responses, it => it.Status.Node == server.Node && it.Peers.Contains(server.Address))?.Fault
+                    ?? ServerFault.None
             )
         );
 
@@ -257,7 +258,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             return new ServerResponse(server, status with { Failure = error.Text }, "", []);
         }
 
-        string? fault = null;
+        var fault = ServerFault.None;
         if (server.IsPraetor)
         {
             var probe = FindLastingFaultAsync(server, cancellationToken);
@@ -284,10 +285,10 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         return new ServerResponse(server, status, leader, peers ?? [], fault);
     }
 
-    private async Task<string?> FindLastingFaultAsync(ServerMember server, CancellationToken cancellationToken) =>
+    private async Task<ServerFault> FindLastingFaultAsync(ServerMember server, CancellationToken cancellationToken) =>
         (await CallAsync(server, StatusMethods.Probe, ProbeRequest.Padded, cancellationToken)).Match(
-            static reply => reply.Fault.Length > 0 && reply.FailingFor.ToTimeSpan() >= FaultMin ? reply.Fault : null,
-            static error => error.Code == RpcErrorCode.NoResponse ? ServerFaults.NoResponse : null
+            static reply => reply.FailingFor.ToTimeSpan() >= FaultMin ? (ServerFault)reply.Fault : ServerFault.None,
+            static error => error.Code == RpcErrorCode.NoResponse ? ServerFault.NoResponse : ServerFault.None
         );
 
     private ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -330,6 +331,6 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         AgentStatus Status,
         string Leader,
         IReadOnlyList<string> Peers,
-        string? Fault = null
+        ServerFault Fault = ServerFault.None
     );
 }

@@ -1,4 +1,5 @@
 using Praetor.Model.Membership;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls.Probing;
 
@@ -50,7 +51,7 @@ public sealed partial class RemoteServerLink
         );
 
     /// <summary>
-    /// A follower of Consul or 1.0.0-rc.2 with a full disk responds at once and knows its leader. Only the age of its
+    /// A Consul follower with a full disk responds at once and knows its leader. Only the age of its
     /// stale responses shows the fault. The age of a response from another datacenter says nothing about the server
     /// that forwarded it.
     /// </summary>
@@ -80,7 +81,8 @@ public sealed partial class RemoteServerLink
         {
             if (
                 alive.FirstOrDefault(it => it.Address == server) is { } member
-                && await _remote.FindFaultAsync(member, ServerProbe.ResponseTimeMax, _time, cancellationToken) is null
+                && await _remote.FindFaultAsync(member, ServerProbe.ResponseTimeMax, _time, cancellationToken)
+                    == ServerFault.None
             )
             {
                 lock (_gate)

@@ -22,8 +22,8 @@ public static class StatusMethods
     );
 
     /// <summary>
-    /// Returns whether the server can do its work. Like <see cref="Leader"/>, it needs no token. Consul and 1.0.0-rc.2
-    /// lack this method.
+    /// Returns whether the server can do its work. Like <see cref="Leader"/>, it needs no token. Consul lacks this
+    /// method.
     /// </summary>
     public static readonly RpcMethod<ProbeRequest, ProbeReply> Probe = Family.Add<ProbeRequest, ProbeReply>(
         "Praetor.Probe",

@@ -23,8 +23,8 @@ public static class VitalCalls
         kind.IsVital || request is KeyRequest { MinQueryIndex: 0 } or KeyRequest { RequireConsistent: true };
 
     /// <summary>
-    /// Whether the call is sent over the connection that is reserved for vital calls. A probe must test the ordinary
-    /// connection, and a KV entry without a lock may be large.
+    /// Whether the call is sent over the connection that is reserved for vital calls. The status methods test the
+    /// ordinary connection, and a KV entry without a lock may be large.
     /// </summary>
     public static bool UsesReservedConnection(RpcMethod method, object? request) =>
         request is KeyRequest read

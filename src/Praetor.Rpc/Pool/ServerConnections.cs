@@ -5,6 +5,7 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Port;
 using Praetor.ServerCalls;
@@ -13,7 +14,8 @@ namespace Praetor.Rpc.Pool;
 
 /// <summary>
 /// Calls other servers. It keeps one connection to each server, and another for vital calls, which must not wait
-/// behind large replies. It opens more while these are full, and closes idle connections.
+/// behind large replies. It opens more while these are full, and closes idle connections. The padded probe has a
+/// connection of its own, because a path with a wrong MTU blocks every later call on the probe's connection.
 /// </summary>
 /// <param name="dialer">Opens the connections.</param>
 /// <param name="grpc">Makes the calls that Consul's servers offer only over gRPC.</param>
@@ -40,9 +42,17 @@ public sealed partial class ServerConnections(
     /// </summary>
     internal const int BacklogMin = 8;
 
-    // The connection for vital calls comes in addition to the others.
+    // These two connections come in addition to the ordinary ones.
     private const int VitalConnectionNumber = -1;
+    private const int ProbeConnectionNumber = -2;
 
+    // A vital call waits this long for its connection to open, and then uses an ordinary one. For example, a firewall
+    // may let established connections continue, and drop new ones.
+    private static readonly TimeSpan VitalWaitMax = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(5);
+
+    // A connection is closed after this time without a call. The probe's connection is closed at this age, so that a
+    // server that accepts no new connections fails its probes.
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromSeconds(10);
 
@@ -142,7 +152,11 @@ public sealed partial class ServerConnections(
             return await SendByGrpcAsync(server, method, request, cancellationToken);
         }
 
-        using var call = BeginCall(server, method, request);
+        using var call = BeginCall(
+            server,
+            await ChooseConnectionAsync(server, method, request, cancellationToken),
+            request
+        );
         if (call.Connection is not { } connection)
         {
             return new RpcError(RpcErrorCode.Overloaded, WellKnownErrors.RateLimited);
@@ -219,13 +233,44 @@ public sealed partial class ServerConnections(
         return GoDuration.From(CallTimeout + WaitSettings.WithJitter(wait, share: 1)).ToTimeout();
     }
 
+    /// <summary>Returns the number of the first connection that the call may use.</summary>
+    private async ValueTask<int> ChooseConnectionAsync<TRequest>(
+        ServerAddress server,
+        RpcMethod method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!VitalCalls.UsesReservedConnection(method, request))
+        {
+            return request is ProbeRequest ? ProbeConnectionNumber : 0;
+        }
+
+        Entry reserved;
+        lock (_gate)
+        {
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            reserved = ConnectionLocked(server, VitalConnectionNumber);
+        }
+
+        try
+        {
+            await reserved.Session.WaitAsync(VitalWaitMax, time, cancellationToken);
+            return VitalConnectionNumber;
+        }
+        catch (Exception failure) when (failure is IOException or TimeoutException)
+        {
+            // If the server is down, the ordinary connection fails too, and the call reports that error.
+            return 0;
+        }
+    }
+
     /// <summary>
     /// Takes the first connection that has room. A call that confirms an agent's views skips a connection with a
     /// backlog, because the agent keeps adding reads to that backlog until a confirmation gets through.
     /// </summary>
-    private Call BeginCall<TRequest>(ServerAddress server, RpcMethod method, TRequest request)
+    private Call BeginCall<TRequest>(ServerAddress server, int first, TRequest request)
     {
-        var first = VitalCalls.UsesReservedConnection(method, request) ? VitalConnectionNumber : 0;
         var waits = request is QueryOptions { MinQueryIndex: > 0 };
         var backlogMax = request is ServiceVersionsRequest ? BacklogMin : int.MaxValue;
         lock (_gate)
@@ -236,7 +281,7 @@ public sealed partial class ServerConnections(
                 var entry = ConnectionLocked(server, number);
                 if (entry.Calls < CallsPerConnectionMax && entry.Backlog < backlogMax)
                 {
-                    entry.UsedAt = time.GetTimestamp();
+                    entry.UsedAt = number == ProbeConnectionNumber ? entry.UsedAt : time.GetTimestamp();
                     entry.CountCalls(1, waits);
                     return new Call(entry, waits);
                 }
@@ -261,7 +306,8 @@ public sealed partial class ServerConnections(
             _replaced.Add(present);
         }
 
-        return _servers[key] = new Entry(ConnectAsync(server));
+        var session = number == VitalConnectionNumber ? ConnectAndPingAsync(server) : ConnectAsync(server);
+        return _servers[key] = new Entry(session) { UsedAt = time.GetTimestamp() };
     }
 
     // This method takes no cancellation token, because other callers wait for the same connection.
@@ -271,6 +317,26 @@ public sealed partial class ServerConnections(
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var connection = await dialer.DialAsync(server, ConnectionKind.MultiplexedCalls, CancellationToken.None);
         return new ServerSession(connection, time);
+    }
+
+    /// <summary>
+    /// The kernel also accepts a connection for a server that has no free file descriptor, or that is about to reject it.
+    /// A lock request cannot be sent again after that, so the server must first respond to a ping.
+    /// </summary>
+    private async Task<ServerSession> ConnectAndPingAsync(ServerAddress server)
+    {
+        var session = await ConnectAsync(server);
+        using var slow = new CancellationTokenSource(PingTimeout, time);
+        try
+        {
+            await session.CallAsync(StatusMethods.Ping, EmptyRequest.Empty, slow.Token);
+            return session;
+        }
+        catch (Exception failure) when (failure is IOException or WireFormatException or OperationCanceledException)
+        {
+            await session.DisposeAsync();
+            throw new IOException($"dial tcp {server.Address}: the server did not respond", failure);
+        }
     }
 
     private List<Entry> TakeIdle()
@@ -323,6 +389,7 @@ public sealed partial class ServerConnections(
 
         public Task<ServerSession> Session => session;
 
+        /// <summary>When the last call began. For the probe's connection, it is when the connection was opened.</summary>
         public long UsedAt { get; set; }
 
         public bool IsUsable => !session.IsCompleted || (session.IsCompletedSuccessfully && session.Result.IsOpen);

@@ -36,8 +36,7 @@ public sealed class YamuxSession
     // of frames.
     private const int UnsentDataMax = UnsentMax / 2;
 
-    // Frames up to this size bypass the waiting writers, so that large replies do not delay a small one. A probe
-    // with its 4 KiB of padding must fit.
+    // Frames up to this size bypass the waiting writers, so that large replies do not delay a small one.
     private const int SmallFrameMax = 8 * 1024;
 
     // The write timeout applies to each piece of this size.

@@ -102,7 +102,7 @@ internal sealed partial class SelfProbe
         var address = _directory.ChooseAddress(leader);
         var timeout = _view.UnreachableIn == raft.Term ? RetryTimeout : ServerProbe.ResponseTimeMax;
         var fault = await _remote.FindFaultAsync(known.Server with { Address = address }, timeout, _time, stopping);
-        return fault != ServerFaults.NoResponse;
+        return fault != ServerFault.NoResponse;
     }
 
     private void Step()
@@ -112,7 +112,7 @@ internal sealed partial class SelfProbe
         foreach (var server in raft.Configuration.Servers.Count > 1 ? ListServers(_datacenter) : [])
         {
             // A server with a fault needs current results of the other servers.
-            Action<ServerAddress> note = fault is null ? Servers.NoteUse : Servers.Suspect;
+            Action<ServerAddress> note = fault == ServerFault.None ? Servers.NoteUse : Servers.Suspect;
             note(server.Address);
         }
 
@@ -130,7 +130,7 @@ internal sealed partial class SelfProbe
 
         if (_core.IsUseless && !wasUseless)
         {
-            LogUseless(_logger, fault ?? "");
+            LogUseless(_logger, fault.Format());
             Interlocked.Exchange(ref _nextFault, new()).Cancel();
         }
     }
@@ -144,27 +144,26 @@ internal sealed partial class SelfProbe
         return new OtherVoters(
             [.. from it in others where it is { IsAlive: true } select Servers.GetLastResult(it.Server.Address)],
             Quorum: (peers.VoterCount / 2) + 1,
-            // Only servers that have the probe announce a Raft cluster ID.
-            HasOldVoter: others.Exists(static it => it?.Server.RaftClusterId is null)
+            HasConsulVoter: others.Exists(static it => it is not { Server.IsPraetor: true })
         );
     }
 
     private ProbeReply CreateReply() =>
         new()
         {
-            Fault = ExamineSelf() ?? "",
+            Fault = (int)ExamineSelf(),
             FailingFor = GoDuration.From(Now - _view.FailingSince ?? TimeSpan.Zero),
             Padding = ProbeRequest.Padded.Padding,
         };
 
-    private string? ExamineSelf() =>
+    private ServerFault ExamineSelf() =>
         _raft.View switch
         {
-            { IsLeader: true } => _raft.ServesNewest ? null : ServerFaults.NoLeader,
-            { Leader: null } => ServerFaults.NoLeader,
-            var raft when raft.Term == _view.UnreachableIn => ServerFaults.LeaderUnreachable,
-            var raft when !raft.HasMatchedLeader || _raft.StateAge > StateAgeMax => ServerFaults.Behind,
-            _ => null,
+            { IsLeader: true } => _raft.ServesNewest ? ServerFault.None : ServerFault.NoLeader,
+            { Leader: null } => ServerFault.NoLeader,
+            var raft when raft.Term == _view.UnreachableIn => ServerFault.LeaderUnreachable,
+            var raft when !raft.HasMatchedLeader || _raft.StateAge > StateAgeMax => ServerFault.Behind,
+            _ => ServerFault.None,
         };
 
     private IReadOnlyList<ServerMember> ListServers(string datacenter)
@@ -177,7 +176,7 @@ internal sealed partial class SelfProbe
     }
 
     // A server does not call itself, because a host behind NAT may not reach its own advertised address.
-    private Task<string?> FindFaultAsync(ServerMember server, CancellationToken stopping) =>
+    private Task<ServerFault> FindFaultAsync(ServerMember server, CancellationToken stopping) =>
         server.Id == _local.Value && server.Address.Datacenter == _datacenter
             ? Task.FromResult(ExamineSelf())
             : _remote.FindFaultAsync(server, ServerProbe.ResponseTimeMax, _time, stopping);

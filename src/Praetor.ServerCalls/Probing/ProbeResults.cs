@@ -27,15 +27,15 @@ internal sealed class ProbeResults
     private bool _hasPassingServer;
 
     /// <summary>Whether every server has passed its last probe, and none is avoided.</summary>
-    public bool IsSettled => _servers.Values.All(static it => it is { Fault: null, IsAvoided: false });
+    public bool IsSettled => _servers.Values.All(static it => it is { Fault: ServerFault.None, IsAvoided: false });
 
     /// <summary>Records a round. A round with a failure must have a result for every live server.</summary>
     /// <param name="alive">The servers that gossip reports as alive. The results of all others are forgotten.</param>
-    /// <param name="round">The probed servers, each with its fault or null.</param>
+    /// <param name="round">The probed servers, each with its result.</param>
     /// <returns>Whether a server that is not avoided has begun to fail, so that the next rounds should follow soon.</returns>
     public bool Record(
         IReadOnlyCollection<ServerAddress> alive,
-        IReadOnlyList<(ServerAddress Server, string? Fault)> round,
+        IReadOnlyList<(ServerAddress Server, ServerFault Fault)> round,
         TimeSpan now
     )
     {
@@ -44,7 +44,7 @@ internal sealed class ProbeResults
             _servers.Remove(gone);
         }
 
-        var othersWork = round.Count(static it => it.Fault is not null) <= alive.Count / 2;
+        var othersWork = round.Count(static it => it.Fault != ServerFault.None) <= alive.Count / 2;
         var hasNewFailure = false;
         foreach (var (server, fault) in round)
         {
@@ -52,15 +52,18 @@ internal sealed class ProbeResults
             var after = Advance(before, fault, othersWork, now);
             var hasRoom = _servers.Values.Count(static it => it.IsAvoided) < alive.Count / 2;
             _servers[server] = after.FailsRepeatedly && hasRoom ? after with { IsAvoided = true } : after;
-            hasNewFailure |= fault is not null && !before.IsAvoided && (before.Fault is null || after.Failures == 1);
+            hasNewFailure |=
+                fault != ServerFault.None
+                && !before.IsAvoided
+                && (before.Fault == ServerFault.None || after.Failures == 1);
         }
 
-        _hasPassingServer = _servers.Values.Any(static it => it is { Fault: null, IsAvoided: false });
+        _hasPassingServer = _servers.Values.Any(static it => it is { Fault: ServerFault.None, IsAvoided: false });
         return hasNewFailure;
     }
 
-    /// <summary>Returns the fault of the server's last probe, or null if the server has passed or was not probed.</summary>
-    public string? GetLastResult(ServerAddress server) => _servers.GetValueOrDefault(server).Fault;
+    /// <summary>Returns the result of the server's last probe. A server that was not probed has no fault.</summary>
+    public ServerFault GetLastResult(ServerAddress server) => _servers.GetValueOrDefault(server).Fault;
 
     public bool IsAvoided(ServerAddress server) => _servers.GetValueOrDefault(server).IsAvoided;
 
@@ -74,23 +77,23 @@ internal sealed class ProbeResults
 
         // One such failure is enough, because a new call would only wait there. All followers report the other faults
         // at once if the leader is overloaded, and their stale reads must not move to that leader.
-        var isDown = history.Fault is ServerFaults.NoResponse or ServerFaults.NoLeader;
+        var isDown = history.Fault is ServerFault.NoResponse or ServerFault.NoLeader;
         return _hasPassingServer ? (isDown ? 2 : 0) + (history.IsAvoided ? 1 : 0) : 0;
     }
 
-    private static History Advance(History before, string? fault, bool othersWork, TimeSpan now)
+    private static History Advance(History before, ServerFault fault, bool othersWork, TimeSpan now)
     {
-        var passingSince = fault is null ? before.PassingSince ?? now : (TimeSpan?)null;
+        var passingSince = fault == ServerFault.None ? before.PassingSince ?? now : (TimeSpan?)null;
         return new History(
             fault,
-            Failures: ((before.Failures << 1) | (fault is not null && othersWork ? 1u : 0u)) & LastFiveRounds,
+            Failures: ((before.Failures << 1) | (fault != ServerFault.None && othersWork ? 1u : 0u)) & LastFiveRounds,
             passingSince,
             IsAvoided: before.IsAvoided && (passingSince is null || now - passingSince < Probation)
         );
     }
 
     /// <param name="Failures">One bit for each round, with the last round in the lowest bit.</param>
-    private readonly record struct History(string? Fault, uint Failures, TimeSpan? PassingSince, bool IsAvoided)
+    private readonly record struct History(ServerFault Fault, uint Failures, TimeSpan? PassingSince, bool IsAvoided)
     {
         public bool FailsRepeatedly => (Failures & 1) == 1 && uint.PopCount(Failures) >= FailuresMin;
     }

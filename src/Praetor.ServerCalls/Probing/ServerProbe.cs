@@ -13,9 +13,9 @@ public static class ServerProbe
     /// </summary>
     public static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(2);
 
-    /// <summary>Returns one of the <see cref="ServerFaults"/>, or null if the server works.</summary>
+    /// <summary>Probes the server once. A server that does not reply in time has the fault <c>NoResponse</c>.</summary>
     /// <param name="timeout">Usually <see cref="ResponseTimeMax"/>.</param>
-    public static async Task<string?> FindFaultAsync(
+    public static async Task<ServerFault> FindFaultAsync(
         this IRemoteServers remote,
         ServerMember server,
         TimeSpan timeout,
@@ -31,14 +31,14 @@ public static class ServerProbe
         );
         if (result.TryGet(out var fault, out var error))
         {
-            return fault.Length > 0 ? fault : null;
+            return fault;
         }
 
         // A server that rejects the call is busy, and not broken. Moving its callers would overload the next server.
-        return error.Kind == RpcErrorKind.RateLimited ? null : ServerFaults.NoResponse;
+        return error.Kind == RpcErrorKind.RateLimited ? ServerFault.None : ServerFault.NoResponse;
     }
 
-    private static async ValueTask<RpcResult<string>> CallAsync(
+    private static async ValueTask<RpcResult<ServerFault>> CallAsync(
         IRemoteServers remote,
         ServerMember server,
         CancellationToken cancellationToken
@@ -53,16 +53,15 @@ public static class ServerProbe
                 ProbeRequest.Padded,
                 cancellationToken
             );
-            if (result.Error is not { IsUnknownMethod: true })
-            {
-                return result.TryGet(out var reply, out var failure) ? RpcResult.Success(reply.Fault) : failure;
-            }
+            return result.TryGet(out var reply, out var failure)
+                ? RpcResult.Success((ServerFault)reply.Fault)
+                : failure;
         }
 
-        // Consul and 1.0.0-rc.2 can only say whether they know a leader.
+        // Consul can only say whether it knows a leader.
         var leader = await remote.CallAsync(server.Address, StatusMethods.Leader, new(), cancellationToken);
         return leader.TryGet(out var address, out var error)
-            ? RpcResult.Success(address.Length > 0 ? "" : ServerFaults.NoLeader)
+            ? RpcResult.Success(address.Length > 0 ? ServerFault.None : ServerFault.NoLeader)
             : error;
     }
 }

@@ -15,7 +15,7 @@ namespace Praetor.ServerCalls.Probing;
 /// <param name="logger">Receives a line when a server is avoided, and when it is used again.</param>
 public sealed partial class ServerProbes(
     Func<string, IReadOnlyList<ServerMember>> listServers,
-    Func<ServerMember, CancellationToken, Task<string?>> findFault,
+    Func<ServerMember, CancellationToken, Task<ServerFault>> findFault,
     Jitter jitter,
     TimeProvider time,
     ILogger logger
@@ -66,7 +66,7 @@ public sealed partial class ServerProbes(
     public bool ShouldLeave(ServerAddress server) => Read(server, static (results, it) => results.ShouldLeave(it));
 
     /// <inheritdoc cref="ProbeResults.GetLastResult"/>
-    public string? GetLastResult(ServerAddress server) =>
+    public ServerFault GetLastResult(ServerAddress server) =>
         Read(server, static (results, it) => results.GetLastResult(it));
 
     /// <summary>Runs the rounds until it is cancelled. It sleeps while no server is used.</summary>
@@ -138,25 +138,25 @@ public sealed partial class ServerProbes(
         }
 
         var round = await ProbeAsync(datacenter, first, stopping);
-        if (Array.Exists(round, static it => it.Fault is not null))
+        if (Array.Exists(round, static it => it.Fault != ServerFault.None))
         {
             round = [.. round, .. await ProbeAsync(datacenter, alive.Except(first), stopping)];
         }
 
         foreach (var (server, fault) in Record(datacenter, [.. alive.Select(static it => it.Address)], round))
         {
-            if (fault is null)
+            if (fault == ServerFault.None)
             {
                 LogUsedAgain(logger, server.Name, server.Datacenter);
             }
             else
             {
-                LogAvoided(logger, server.Name, server.Datacenter, fault);
+                LogAvoided(logger, server.Name, server.Datacenter, fault.Format());
             }
         }
     }
 
-    private Task<(ServerAddress Server, string? Fault)[]> ProbeAsync(
+    private Task<(ServerAddress Server, ServerFault Fault)[]> ProbeAsync(
         Datacenter datacenter,
         IEnumerable<ServerMember> servers,
         CancellationToken stopping
@@ -168,16 +168,16 @@ public sealed partial class ServerProbes(
                 lock (_gate)
                 {
                     var isBehind = datacenter.Behind is var (behind, until) && behind == server.Address && Now < until;
-                    return (server.Address, fault ?? (isBehind ? ServerFaults.Behind : null));
+                    return (server.Address, fault == ServerFault.None && isBehind ? ServerFault.Behind : fault);
                 }
             })
         );
 
     /// <returns>The results of the servers that have become avoided, or are used again.</returns>
-    private List<(ServerAddress Server, string? Fault)> Record(
+    private List<(ServerAddress Server, ServerFault Fault)> Record(
         Datacenter datacenter,
         List<ServerAddress> alive,
-        (ServerAddress Server, string? Fault)[] round
+        (ServerAddress Server, ServerFault Fault)[] round
     )
     {
         lock (_gate)

@@ -34,7 +34,7 @@ public sealed class PartialFaultScenario
         BusyLeader,
         BusyCluster,
         EveryLeaderUnreachable,
-        OldVoter,
+        ConsulVoter,
         LeaderFirewall,
         OnlyUselessServerLeft,
     }
@@ -53,10 +53,9 @@ public sealed class PartialFaultScenario
 
     private async Task<int> RunAsync(Fault fault)
     {
-        if (fault == Fault.OldVoter)
+        if (fault == Fault.ConsulVoter)
         {
-            // A tag without the part for the cluster version never gets a Raft cluster ID, like the tag of 1.0.0-rc.2.
-            _world.Slots[0].Build = string.Join(':', Release.BuildTag.Split(':').Where(static (_, at) => at != 1));
+            _world.Slots[0].Build = "1.16.4:";
         }
 
         await Task.WhenAll(_world.Slots.Select(static slot => slot.StartAsync()));
@@ -77,7 +76,7 @@ public sealed class PartialFaultScenario
                 Fault.BusyLeader => OverloadAsync(IsLeader),
                 Fault.BusyCluster => OverloadAsync(static _ => true),
                 Fault.EveryLeaderUnreachable => BlockEveryLeaderAsync(),
-                _ => KeepLeaderBesideOldVoterAsync(leader),
+                _ => KeepLeaderBesideConsulVoterAsync(leader),
             }
         );
 
@@ -235,7 +234,7 @@ public sealed class PartialFaultScenario
         Require(Term == settled, "no second leader steps down within five minutes");
     }
 
-    private async Task KeepLeaderBesideOldVoterAsync(ServerSlot leader)
+    private async Task KeepLeaderBesideConsulVoterAsync(ServerSlot leader)
     {
         var before = Term;
         _world.CallDelay = to => to.Equals(leader.Address) ? TimeSpan.FromMinutes(1) : TimeSpan.Zero;

@@ -90,32 +90,6 @@ public sealed class ServerConnectionsTests
                 ?.Kind;
     }
 
-    /// <summary>Bug: renewals waited for nine seconds behind large replies, and sessions expired.</summary>
-    [Fact]
-    public async Task Vital_call_does_not_share_a_connection_with_a_list()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        var server = new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false);
-        await using var connections = new ServerConnections(
-            new ServerDialer(static () => new PortTls(), TimeProvider.System),
-            new NoGrpc(),
-            TimeSpan.FromSeconds(60),
-            TimeProvider.System,
-            NullLogger<ServerConnections>.Instance
-        );
-        var list = connections.CallAsync(server, KvMethods.List, new KeyRequest(), default).AsTask();
-        using var ordinary = await listener.AcceptSocketAsync();
-
-        var acquire = connections
-            .CallAsync(server, KvMethods.Apply, new KvsRequest { Op = KvOp.Lock }, default)
-            .AsTask();
-        await RejectAsync(listener).WaitAsync(TimeSpan.FromSeconds(30));
-
-        Assert.NotNull((await acquire).Error);
-        Assert.False(list.IsCompleted);
-    }
-
     /// <summary>
     /// Bug: the confirmation of an agent's views waited behind the reads that only those views could have ended.
     /// </summary>

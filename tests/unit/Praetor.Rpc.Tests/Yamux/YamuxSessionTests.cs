@@ -141,9 +141,8 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         await Assert.ThrowsAsync<YamuxException>(() => writing);
     }
 
-    /// <summary>Bug: a probe was a few bytes too long to bypass the writers of large replies.</summary>
     [Fact]
-    public async Task Probe_does_not_wait_for_the_writers_of_large_frames()
+    public async Task Small_frame_does_not_wait_for_the_writers_of_large_frames()
     {
         var (session, _, running) = Listening();
         await using var large = await session.OpenAsync(CancellationToken.None);
@@ -151,9 +150,9 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         large.WindowUpdated(uint.MaxValue);
         var writing = large.WriteAsync(new byte[2 << 20]).AsTask();
 
-        var probing = small.WriteAsync(WireRecords.Encode(ProbeRequest.Padded)).AsTask();
+        var replying = small.WriteAsync(new byte[4096]).AsTask();
 
-        Assert.Equal((false, true), (writing.IsCompleted, probing.IsCompletedSuccessfully));
+        Assert.Equal((false, true), (writing.IsCompleted, replying.IsCompletedSuccessfully));
         _stop.Cancel();
         await running;
         await Assert.ThrowsAsync<YamuxException>(() => writing);

@@ -16,7 +16,7 @@ public sealed class ServerProbesTests
     private static readonly ServerAddress A = Servers[0].Address;
 
     private readonly SimWorld _world = new(1);
-    private readonly Dictionary<string, string?> _faults = [];
+    private readonly Dictionary<string, ServerFault> _faults = [];
     private readonly List<string> _probed = [];
     private readonly ServerProbes _probes;
 
@@ -38,11 +38,11 @@ public sealed class ServerProbesTests
         });
 
     [Theory]
-    [InlineData(ServerFaults.NoResponse)]
-    [InlineData(ServerFaults.NoLeader)]
-    [InlineData(ServerFaults.LeaderUnreachable)]
-    [InlineData(ServerFaults.Behind)]
-    public void Reads_leave_a_failing_server_but_writes_stay(string fault) =>
+    [InlineData(ServerFault.NoResponse)]
+    [InlineData(ServerFault.NoLeader)]
+    [InlineData(ServerFault.LeaderUnreachable)]
+    [InlineData(ServerFault.Behind)]
+    public void Reads_leave_a_failing_server_but_writes_stay(ServerFault fault) =>
         Run(async () =>
         {
             await WaitAtAsync(A, seconds: 1);
@@ -58,7 +58,7 @@ public sealed class ServerProbesTests
     public void One_failed_probe_moves_no_waiting_work() =>
         Run(async () =>
         {
-            _faults["a"] = ServerFaults.NoResponse;
+            _faults["a"] = ServerFault.NoResponse;
             await WaitAtAsync(A, seconds: 1);
             _faults.Clear();
             await WaitAtAsync(A, seconds: 5);
@@ -72,7 +72,7 @@ public sealed class ServerProbesTests
     public void Nothing_moves_to_the_only_server_that_passes() =>
         Run(async () =>
         {
-            _faults["a"] = _faults["b"] = ServerFaults.LeaderUnreachable;
+            _faults["a"] = _faults["b"] = ServerFault.LeaderUnreachable;
             await WaitAtAsync(A, seconds: 60);
 
             Assert.All(
@@ -85,9 +85,9 @@ public sealed class ServerProbesTests
     public void Avoided_server_is_the_last_resort_when_no_server_passes() =>
         Run(async () =>
         {
-            _faults["a"] = ServerFaults.NoLeader;
+            _faults["a"] = ServerFault.NoLeader;
             await WaitAtAsync(A, seconds: 20);
-            _faults["b"] = _faults["c"] = ServerFaults.NoResponse;
+            _faults["b"] = _faults["c"] = ServerFault.NoResponse;
             await PassAsync(seconds: 30);
             Assert.Equal((false, 0), (_probes.ShouldLeave(A), _probes.Rank(A)));
 
@@ -101,11 +101,11 @@ public sealed class ServerProbesTests
     public void Server_is_used_again_only_after_a_whole_minute_without_a_failure() =>
         Run(async () =>
         {
-            _faults["a"] = ServerFaults.NoResponse;
+            _faults["a"] = ServerFault.NoResponse;
             await WaitAtAsync(A, seconds: 20);
             _faults.Clear();
             await PassAsync(seconds: 45);
-            _faults["a"] = ServerFaults.NoResponse;
+            _faults["a"] = ServerFault.NoResponse;
             await PassAsync(seconds: 11);
             _faults.Clear();
 
@@ -120,9 +120,9 @@ public sealed class ServerProbesTests
     public void At_most_half_of_the_servers_are_avoided() =>
         Run(async () =>
         {
-            _faults["a"] = ServerFaults.NoResponse;
+            _faults["a"] = ServerFault.NoResponse;
             await WaitAtAsync(A, seconds: 20);
-            (_faults["a"], _faults["b"]) = (null, ServerFaults.NoResponse);
+            (_faults["a"], _faults["b"]) = (ServerFault.None, ServerFault.NoResponse);
             await WaitAtAsync(Servers[1].Address, seconds: 30);
 
             Assert.Equal([true, false, false], Servers.Select(it => _probes.ShouldLeave(it.Address)));
@@ -140,7 +140,7 @@ public sealed class ServerProbesTests
             IsPraetor = true,
         };
 
-    private Task<string?> ProbeAsync(ServerMember server, CancellationToken cancellationToken)
+    private Task<ServerFault> ProbeAsync(ServerMember server, CancellationToken cancellationToken)
     {
         _probed.Add(server.Name);
         return Task.FromResult(_faults.GetValueOrDefault(server.Name));
