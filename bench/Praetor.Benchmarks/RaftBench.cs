@@ -53,14 +53,7 @@ internal static class RaftBench
     {
         var id = new ServerId("one");
         await using var node = new RaftNode(
-            new RaftOptions
-            {
-                LocalId = id,
-                LocalAddress = "127.0.0.1:8300",
-                BootstrapConfiguration = new ServerConfiguration([
-                    new RaftServer(id, "127.0.0.1:8300", Suffrage.Voter),
-                ]),
-            },
+            new RaftOptions { LocalId = id, LocalAddress = "127.0.0.1:8300" },
             new RaftSeams
             {
                 Disk = disk,
@@ -74,6 +67,7 @@ internal static class RaftBench
         await node.StartAsync(CancellationToken.None);
         using var stop = new CancellationTokenSource();
         var running = node.RunAsync(stop.Token);
+        await node.BootstrapAsync(new([new RaftServer(id, "127.0.0.1:8300", Suffrage.Voter)]), CancellationToken.None);
         while (!(await node.LeadershipChanges.ReadAsync()).IsLeader) { }
 
         var command = new byte[options.Bytes];

@@ -241,8 +241,8 @@ public sealed class LocalAgent
     }
 
     /// <summary>
-    /// Schedules a full sync after a server has joined the LAN pool. The servers may have lost their data, and may have
-    /// broadcast their leader's election before they joined. Does not block.
+    /// Schedules a full sync after a server has joined the LAN pool, or after the agent has moved to another cluster. The
+    /// servers may have lost their data, and may have broadcast their leader's election before they joined. Does not block.
     /// </summary>
     public void ServerJoined() => _antiEntropy.CompareSoon();
 

@@ -309,6 +309,12 @@ public sealed record ServerSeams
     /// </summary>
     public Func<AgentLoad> ReadLoad { get; init; } = static () => AgentLoad.Empty;
 
+    /// <summary>
+    /// Whether the agent has finished its search for an existing cluster. The server bootstraps no cluster before that.
+    /// Thread-safe.
+    /// </summary>
+    public Func<bool> HasSearched { get; init; } = static () => true;
+
     /// <summary>The reads that the agent has recorded, or null if the server runs without an agent.</summary>
     public RecentReads? Reads { get; init; }
 

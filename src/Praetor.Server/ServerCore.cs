@@ -33,6 +33,7 @@ internal sealed class ServerCore
         Settings = settings;
         Seams = seams;
         LocalId = raftOptions.LocalId;
+        LocalAddress = raftOptions.LocalAddress;
         Leaving = leaving;
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, Time);
         Directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter, settings.FederatesThroughGateways)
@@ -96,6 +97,9 @@ internal sealed class ServerCore
 
     /// <summary>This server's ID in Raft.</summary>
     public ServerId LocalId { get; }
+
+    /// <inheritdoc cref="RaftOptions.LocalAddress"/>
+    public string LocalAddress { get; }
 
     /// <summary>Cancelled when the server is about to stop. It ends the waits of requests.</summary>
     public CancellationToken Leaving { get; }

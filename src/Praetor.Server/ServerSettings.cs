@@ -59,9 +59,8 @@ public sealed record ServerSettings
     public IReadOnlyList<ConfigEntry> BootstrapEntries { get; init; } = [];
 
     /// <summary>
-    /// How many voters must be present to bootstrap the cluster (<c>bootstrap_expect</c>). It is 0 for a server that
-    /// bootstraps alone (see <see cref="Consensus.Driver.RaftOptions.BootstrapConfiguration"/>) or waits until a leader
-    /// adds it.
+    /// How many voters must be present to bootstrap the cluster (<c>bootstrap_expect</c>). It is 1 for a server that
+    /// bootstraps alone (<c>bootstrap</c> and <c>-dev</c>), and 0 for a server that waits until a leader adds it.
     /// </summary>
     public int BootstrapExpect { get; init; }
 

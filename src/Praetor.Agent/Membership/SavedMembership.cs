@@ -1,5 +1,4 @@
 using Praetor.Acl.Tokens;
-using Praetor.Agent.Servers;
 using Praetor.Agent.Tokens;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Machines;
@@ -12,9 +11,6 @@ namespace Praetor.Agent.Membership;
 /// </summary>
 public sealed class SavedMembership(IDisk disk)
 {
-    /// <summary>The ID of the Raft cluster that a client agent uses; empty if the agent has saved none.</summary>
-    public string ReadClientClusterId() => ClusterChoice.ReadSavedId(disk)?.Text ?? "";
-
     /// <summary>Whether the agent would start with the agent token and the gossip keys of the admission.</summary>
     public bool Matches(Admission admission) =>
         (TokenFile.Read(disk)?.GetValueOrDefault(AgentTokenKind.Agent) ?? admission.AgentToken) == admission.AgentToken

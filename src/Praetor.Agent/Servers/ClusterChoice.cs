@@ -7,18 +7,22 @@ using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
-using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
 
 namespace Praetor.Agent.Servers;
 
 /// <summary>
 /// Decides which servers of the gossip pool a client agent uses: those of one Raft cluster, if its leader admits them.
-/// The agent moves only to a newer cluster that has a leader, and only while no server of its own cluster is alive.
-/// See docs/decisions/0022-a-raft-cluster-id.md.
+/// If exactly one cluster has a leader, the agent uses it within a minute. See docs/decisions/0022-a-raft-cluster-id.md.
 /// </summary>
-/// <remarks>The agent sends no request for this while all servers announce its cluster's ID, or none announces an ID.</remarks>
+/// <remarks>
+/// <list type="number">
+/// <item>The agent stays with its cluster while that cluster has a leader.</item>
+/// <item>It follows another cluster with a leader if none of its own servers is alive, or after 30 s without a leader.</item>
+/// <item>If one of its own servers was still alive then, it returns as soon as its own cluster has a leader again.</item>
+/// </list>
+/// The agent sends no request for this while all servers in the pool are known to belong to its cluster.
+/// </remarks>
 public sealed partial class ClusterChoice(
     GossipPool lan,
     IRemoteServers remote,
@@ -32,38 +36,53 @@ public sealed partial class ClusterChoice(
     // Room for more than a thousand node IDs.
     private const int FileBytesMax = 64 << 10;
 
-    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(2);
+    // Longer than an election with the highest raft_multiplier, and short enough for a move within a minute.
+    private static readonly TimeSpan LeaderlessMax = TimeSpan.FromSeconds(30);
 
     // Gossip does not announce an election or a new Raft peer. Both usually follow soon after a change of the members.
     private static readonly Backoff Rounds = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(20));
+    private static readonly Backoff RoundsBesideOtherServers = Rounds with { Max = TimeSpan.FromSeconds(5) };
 
+    private readonly ClusterQueries _queries = new(remote, time);
     private readonly WakeSignal _wake = new(time);
     private readonly RateLimitedLog _warnings = new(time, TimeSpan.FromMinutes(1));
-    private volatile UsedCluster _used = new(Id: null, []);
-    private string? _saved;
     private int _rounds;
 
-    /// <summary>Reads the cluster that the agent used before its restart.</summary>
-    /// <exception cref="StorageException">The disk fails, or the file is damaged.</exception>
+    // Only the loop writes the fields below. _used is null until a new agent has found a leader.
+    private volatile UsedCluster? _used;
+
+    // The agent's own cluster, while the agent uses another one because its own has no leader.
+    private UsedCluster? _home;
+    private long? _leaderlessSince;
+    private string? _saved;
+
+    /// <summary>Reads the cluster that the agent used before its restart. With a damaged file, it chooses as a new agent.</summary>
     public void Load()
     {
-        _saved = ReplacedFile.ReadText(disk, FileName, FileBytesMax);
-        if (_saved is not null)
+        try
         {
-            _used =
-                UsedCluster.Parse(_saved)
-                ?? throw new StorageException(
-                    $"{disk.Description}/{FileName} does not begin with a Raft cluster ID. Delete the file"
-                );
+            _saved = ReplacedFile.ReadText(disk, FileName, FileBytesMax);
+            _used = _saved is null
+                ? null
+                : UsedCluster.Parse(_saved) ?? throw new StorageException("the file is damaged");
+        }
+        catch (StorageException failure)
+        {
+            LogNotLoaded(logger, $"{disk.Description}/{FileName}", failure.Message);
         }
     }
 
-    /// <summary>Reads the ID that a client agent has saved; null if there is none.</summary>
-    internal static RaftClusterId? ReadSavedId(IDisk disk) =>
-        UsedCluster.Parse(ReplacedFile.ReadText(disk, FileName, FileBytesMax) ?? "")?.Id;
-
-    /// <summary>Whether the agent may send requests to a server. Thread-safe.</summary>
-    public bool Uses(ServerMember server) => _used.Contains(server);
+    /// <summary>
+    /// Whether the agent may send requests to a server. A new agent does not wait for its first choice, unless it sees
+    /// several clusters. Thread-safe.
+    /// </summary>
+    public bool Uses(ServerMember server) =>
+        _used?.MayCall(server)
+        ?? ListServers(MemberStatus.Alive)
+            .Select(static it => it.RaftClusterId)
+            .OfType<RaftClusterId>()
+            .Distinct()
+            .Count() < 2;
 
     /// <summary>Starts a new round if the member is a server. Thread-safe and non-blocking.</summary>
     public void MemberChanged(SerfMember member)
@@ -76,187 +95,154 @@ public sealed partial class ClusterChoice(
     }
 
     /// <param name="changed">Called when the results of <see cref="Uses"/> may have changed.</param>
-    public async Task RunAsync(Action changed, CancellationToken stopping)
+    /// <param name="moved">Called afterwards if the agent has chosen among clusters, whose catalog may lack its services.</param>
+    public async Task RunAsync(Action changed, Action moved, CancellationToken stopping)
     {
         while (true)
         {
-            var before = _used.Id;
-            _used = await ChooseAsync(stopping);
+            var servers = new PoolServers(
+                ListServers(MemberStatus.Alive, MemberStatus.Leaving),
+                ListServers(MemberStatus.Alive, MemberStatus.Leaving, MemberStatus.Failed)
+            );
+            var hasMoved =
+                servers.Alive.Count > 0
+                && (await TryReturnAsync(servers, stopping) || await TryMoveAsync(servers, stopping));
             changed();
-            if (before is not null && _used.Id is { } id && id != before)
+            if (hasMoved)
             {
-                LogMoved(logger, before.Text, id.Text);
+                moved();
             }
 
             await SaveAsync();
-
-            await _wake.WaitAsync(Rounds.After(Interlocked.Increment(ref _rounds)), stopping);
+            var rounds =
+                _used is { } used && servers.Alive.TrueForAll(used.Contains) ? Rounds : RoundsBesideOtherServers;
+            await _wake.WaitAsync(rounds.After(Interlocked.Increment(ref _rounds)), stopping);
         }
     }
 
-    private async ValueTask<UsedCluster> ChooseAsync(CancellationToken stopping)
+    private async ValueTask<bool> TryReturnAsync(PoolServers servers, CancellationToken stopping)
     {
-        var alive = ListServers(MemberStatus.Alive, MemberStatus.Leaving);
-        if (alive.Count == 0)
+        // The cluster is gone for good once gossip has reaped its servers, or an operator has forced them to leave.
+        if (_home is null || !servers.All.Exists(_home.Contains))
         {
-            return _used;
+            _home = null;
+            return false;
         }
 
-        if (_used.Id is not { } id)
+        if (await RefreshAsync(_home, servers, stopping) is not { } home)
         {
-            return await ChooseFirstAsync(alive, stopping);
+            return false;
         }
 
-        if (alive.Exists(Uses))
-        {
-            return await UpdatePeersAsync(id, alive, stopping);
-        }
-
-        var newer = await FindNewestAsync(alive.Where(_used.MayMoveTo), stopping);
-        // A rebuilt cluster needs a moment for its first election.
-        if (newer is null && Rounds.After(Volatile.Read(ref _rounds)) > CallTimeout && _warnings.IsDue(out _))
-        {
-            LogOnlyOtherServers(logger, id.Text, string.Join(", ", alive.Select(static it => it.Name)));
-        }
-
-        return newer ?? _used;
+        (_used, _home, _leaderlessSince) = (home, null, null);
+        LogReturned(logger, Describe(home, servers));
+        return true;
     }
 
-    /// <summary>Chooses a cluster for a new agent, or for an agent whose servers have had no cluster ID so far.</summary>
-    private async ValueTask<UsedCluster> ChooseFirstAsync(List<ServerMember> alive, CancellationToken stopping)
+    private async ValueTask<bool> TryMoveAsync(PoolServers servers, CancellationToken stopping)
     {
-        var familiar = alive.FindAll(it => _used.Peers.Contains(it.Id));
-        if (
-            alive.DistinctBy(static it => it.RaftClusterId).ToList() is [{ RaftClusterId: var only }]
-            && alive.Exists(Uses)
-        )
+        if (_used is not { } used)
         {
-            // A later server does not become familiar, because a starting server of any cluster announces no ID.
-            var isChosen = only is null ? familiar.Count == 0 : await ConfirmsIdAsync(alive, stopping);
-            return isChosen ? new(only, [.. alive.Select(static it => it.Id)]) : _used;
+            _used = await _queries.FindLargestAsync(servers.Alive, servers.All, stopping);
+            return _used is { } first && !servers.Alive.TrueForAll(first.MayCall);
         }
 
-        if (await FindNewestAsync(familiar, stopping) is { } upgraded)
+        var began = time.GetTimestamp();
+        if ((ReadFromTags(used, servers) ?? await RefreshAsync(used, servers, stopping)) is { } current)
         {
-            return upgraded;
+            (_used, _leaderlessSince) = (current, null);
+            return false;
         }
 
-        if (await FindNewestAsync(alive, stopping) is not { } newest)
+        _leaderlessSince ??= began;
+        var hasWaited = time.GetElapsedTime(_leaderlessSince.Value) >= LeaderlessMax;
+        var isAlive = servers.Alive.Exists(used.Contains);
+        if ((isAlive && !hasWaited) || await FindOtherAsync(used, servers, stopping) is not { } other)
         {
-            return _used;
+            return false;
         }
 
-        // The familiar servers may be a working cluster of Consul or 1.0.0-rc.2, which a rehearsal must not replace.
-        // Without a leader, they may be in an election. But one of several is more likely a forgotten server.
-        var isOwnWorking =
-            !familiar.Exists(newest.Contains)
-            && (2 * familiar.Count > _used.Peers.Count || await ReadPeersAsync(familiar, stopping) is not null);
-        return isOwnWorking ? _used : newest;
+        // After a network outage of this agent, gossip can find another cluster's server before it finds the own ones.
+        isAlive = isAlive || await _queries.IsAnyRunningAsync(servers.All.Where(used.Contains), stopping);
+        if (isAlive && !hasWaited)
+        {
+            return false;
+        }
+
+        (_used, _leaderlessSince) = (other, null);
+        _home ??= isAlive ? used : null;
+        LogMoved(logger, isAlive ? "has had no leader for 30 seconds" : "has no live server", Describe(other, servers));
+        return true;
     }
 
-    private async ValueTask<UsedCluster> UpdatePeersAsync(
-        RaftClusterId id,
-        List<ServerMember> alive,
+    /// <summary>Returns the cluster with its current peers if it is the only one, and the tags show that. Otherwise null.</summary>
+    private static UsedCluster? ReadFromTags(UsedCluster cluster, PoolServers servers)
+    {
+        // A failed server counts if it may be a peer, because it then limits the features that the agent accepts.
+        var relevant = servers
+            .All.Where(it => cluster.Id is not null && !RaftClusterId.AreDifferent(it.RaftClusterId, cluster.Id))
+            .Union(servers.Alive)
+            .ToList();
+        if (!relevant.TrueForAll(cluster.Describes))
+        {
+            return null;
+        }
+
+        return cluster.Id is null
+            ? cluster
+            : cluster with
+            {
+                Peers = [.. relevant.Select(static it => it.Id).Distinct()],
+            };
+    }
+
+    /// <summary>Returns the cluster with its current peers, and with the ID that it may have got. Null if it has no leader.</summary>
+    private async ValueTask<UsedCluster?> RefreshAsync(
+        UsedCluster cluster,
+        PoolServers servers,
         CancellationToken stopping
     )
     {
-        var isAdmitted = ListServers(MemberStatus.Alive, MemberStatus.Leaving, MemberStatus.Failed)
-            .Where(it => !RaftClusterId.AreDifferent(it.RaftClusterId, id))
-            .ToLookup(it => it.IsAdmittedByTags(id), static it => it.Id);
-        var peers = isAdmitted[false].Any() ? await ReadPeersAsync(alive.Where(Uses), stopping) ?? _used.Peers : [];
-        return new(id, [.. peers.Union(isAdmitted[true])]);
-    }
-
-    /// <summary>Returns the newest cluster of these servers that has an ID and a leader, or null.</summary>
-    private async ValueTask<UsedCluster?> FindNewestAsync(IEnumerable<ServerMember> servers, CancellationToken stopping)
-    {
-        foreach (
-            var cluster in servers
-                .GroupBy(static it => it.RaftClusterId)
-                .OrderByDescending(static it => it.Key?.Text, StringComparer.Ordinal)
-        )
+        // A former peer may have bootstrapped a cluster of its own, so the servers with the expected ID come first.
+        var own = servers.Alive.Where(cluster.Contains).OrderBy(it => it.RaftClusterId != cluster.Id);
+        if (await _queries.FindServerWithLeaderAsync(own, stopping) is not { } server)
         {
-            if (
-                cluster.Key is not null
-                && await ConfirmsIdAsync(cluster, stopping)
-                && await ReadPeersAsync(cluster, stopping) is { } peers
-            )
-            {
-                return new(cluster.Key, peers);
-            }
+            return null;
         }
 
-        return null;
+        var peers = await _queries.ReadPeersAsync(server, servers.All, stopping) ?? cluster.Peers;
+        return new(cluster.Id ?? server.RaftClusterId, peers);
     }
 
-    /// <summary>
-    /// Whether one of the servers confirms the cluster ID in its tags. Any holder of the gossip key can forge a tag, and
-    /// an agent that saved a forged newer ID would reject its real cluster for good.
-    /// </summary>
-    private async ValueTask<bool> ConfirmsIdAsync(IEnumerable<ServerMember> servers, CancellationToken stopping)
-    {
-        foreach (var server in servers)
-        {
-            var result = await CallDeadline.RunAsync(
-                ended => remote.CallAsync(server.Address, StatusMethods.RaftStats, EmptyRequest.Empty, ended),
-                CallTimeout,
-                time,
-                stopping
-            );
-            if (result.TryGet(out var reply, out _) && reply.RaftClusterID == server.RaftClusterId?.Text)
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
-    /// <summary>Reads the node IDs of the Raft peers from a server that has a leader. Returns null if none has one.</summary>
-    private async ValueTask<IReadOnlyList<string>?> ReadPeersAsync(
-        IEnumerable<ServerMember> servers,
+    private async ValueTask<UsedCluster?> FindOtherAsync(
+        UsedCluster used,
+        PoolServers servers,
         CancellationToken stopping
     )
     {
-        foreach (var server in servers.OrderByDescending(static it => it.IsPraetor))
-        {
-            // Without a token, Consul reveals only the addresses of its peers.
-            var method = server.IsPraetor ? StatusMethods.RaftServerIds : StatusMethods.Peers;
-            if (
-                await QueryAsync(server, StatusMethods.Leader, stopping) is { Length: > 0 }
-                && await QueryAsync(server, method, stopping) is { Count: > 0 } peers
-            )
-            {
-                return server.IsPraetor
-                    ? peers
-                    :
-                    [
-                        .. ListServers(MemberStatus.Alive, MemberStatus.Failed)
-                            .Where(it => peers.Contains(it.Address.Address))
-                            .Select(static it => it.Id),
-                    ];
-            }
-        }
-
-        return null;
-    }
-
-    /// <summary>Returns null after an error. The next round tries again, and other requests report a failing server.</summary>
-    private async ValueTask<TReply?> QueryAsync<TReply>(
-        ServerMember server,
-        RpcMethod<DCSpecificRequest, TReply> method,
-        CancellationToken stopping
-    )
-    {
-        var request = new DCSpecificRequest { Datacenter = server.Address.Datacenter, AllowStale = true };
-        var result = await CallDeadline.RunAsync(
-            ended => remote.CallAsync(server.Address, method, request, ended),
-            CallTimeout,
-            time,
+        var other = await _queries.FindLargestAsync(
+            servers.Alive.Where(it => !used.Contains(it)),
+            servers.All,
             stopping
         );
-        return result.TryGet(out var reply, out _) ? reply : default;
+
+        // A rebuilt cluster needs a moment for its first election.
+        var isLasting = time.GetElapsedTime(_leaderlessSince ?? 0) >= LeaderlessMax;
+        if (other is null && isLasting && !servers.Alive.Exists(used.MayCall) && _warnings.IsDue(out _))
+        {
+            LogOnlyOtherServers(logger, string.Join(", ", servers.Alive.Select(static it => it.Name)));
+        }
+
+        return other;
     }
+
+    private static string Describe(UsedCluster cluster, PoolServers servers) =>
+        string.Join(
+            ", ",
+            from it in servers.Alive
+            where cluster.Contains(it)
+            select $"{it.Name} at {it.Address.Address}"
+        );
 
     private List<ServerMember> ListServers(params MemberStatus[] statuses) =>
         [
@@ -266,10 +252,10 @@ public sealed partial class ClusterChoice(
                 .OfType<ServerMember>(),
         ];
 
+    /// <summary>Saves the agent's own cluster, so that a restart does not make a temporary move permanent.</summary>
     private async ValueTask SaveAsync()
     {
-        var text = _used.Format();
-        if (text == _saved || _used.Peers.Count == 0)
+        if ((_home ?? _used)?.Format() is not { } text || text == _saved)
         {
             return;
         }
@@ -290,19 +276,19 @@ public sealed partial class ClusterChoice(
 
     [LoggerMessage(
         EventId = 11802,
-        Level = LogLevel.Information,
-        Message = "No server of the Raft cluster {Old} is alive. This agent now uses the newer cluster {Newer}"
+        Level = LogLevel.Warning,
+        Message = "This agent's Raft cluster {Reason}, so the agent now uses the cluster of the servers {Servers}. "
+            + "If you did not expect that, see \"Two clusters run in one datacenter\" in docs/howto/recover-a-cluster.md"
     )]
-    private static partial void LogMoved(ILogger logger, string old, string newer);
+    private static partial void LogMoved(ILogger logger, string reason, string servers);
 
     [LoggerMessage(
         EventId = 11803,
         Level = LogLevel.Warning,
-        Message = "No server of this agent's Raft cluster {Id} is alive. The agent does not use the servers {Servers}, "
-            + "because they do not belong to a newer cluster with a leader. "
-            + "See \"Move a client agent to an older cluster\" in docs/howto/recover-a-cluster.md"
+        Message = "No server of this agent's Raft cluster is alive. The servers {Servers} belong to another cluster, "
+            + "which the agent will use as soon as that cluster has a leader"
     )]
-    private static partial void LogOnlyOtherServers(ILogger logger, string id, string servers);
+    private static partial void LogOnlyOtherServers(ILogger logger, string servers);
 
     [LoggerMessage(
         EventId = 11804,
@@ -310,4 +296,21 @@ public sealed partial class ClusterChoice(
         Message = "The agent could not save which Raft cluster it uses, will retry: {Error}"
     )]
     private static partial void LogNotSaved(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 11805,
+        Level = LogLevel.Information,
+        Message = "This agent's own Raft cluster has a leader again, so the agent returns to the servers {Servers}"
+    )]
+    private static partial void LogReturned(ILogger logger, string servers);
+
+    [LoggerMessage(
+        EventId = 11806,
+        Level = LogLevel.Warning,
+        Message = "The agent could not read which Raft cluster it used, so it chooses one again: file={File} error={Error}"
+    )]
+    private static partial void LogNotLoaded(ILogger logger, string file, string error);
+
+    /// <param name="All">The servers that are alive or have failed.</param>
+    private sealed record PoolServers(List<ServerMember> Alive, List<ServerMember> All);
 }

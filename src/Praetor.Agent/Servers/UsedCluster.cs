@@ -4,7 +4,7 @@ using Praetor.Model.Membership;
 namespace Praetor.Agent.Servers;
 
 /// <summary>The Raft cluster that a client agent uses.</summary>
-/// <param name="Id">Null while the agent has used only servers that announce no ID.</param>
+/// <param name="Id">Null for a cluster whose servers announce no ID, such as a cluster of Consul.</param>
 /// <param name="Peers">The node IDs of its Raft peers. They identify the servers that announce no cluster ID.</param>
 internal sealed record UsedCluster(RaftClusterId? Id, IReadOnlyList<string> Peers)
 {
@@ -19,19 +19,17 @@ internal sealed record UsedCluster(RaftClusterId? Id, IReadOnlyList<string> Peer
             ? new(id, peers)
             : null;
 
+    /// <summary>Whether the server is known to belong to this cluster.</summary>
     public bool Contains(ServerMember server) =>
-        Id is null
-            ? server.RaftClusterId is null || Peers.Count == 0 || Peers.Contains(server.Id)
-            : server.IsAdmittedByTags(Id)
-                || (!RaftClusterId.AreDifferent(server.RaftClusterId, Id) && Peers.Contains(server.Id));
+        (Id is not null && server.IsAdmittedByTags(Id))
+        || (!RaftClusterId.AreDifferent(server.RaftClusterId, Id) && Peers.Contains(server.Id));
 
-    /// <summary>
-    /// Whether a server's cluster may replace this one. Besides a newer cluster, that is this cluster itself if it has
-    /// lost its ID during a rollback, and has got another one at the next upgrade.
-    /// </summary>
-    public bool MayMoveTo(ServerMember server) =>
-        server.RaftClusterId is { } other
-        && (Id?.IsOlderThan(other) == true || (!other.HasKnownAge && Peers.Contains(server.Id)));
+    /// <summary>Whether the agent may call the server. Without an ID, it calls every server without one, as Consul does.</summary>
+    public bool MayCall(ServerMember server) => Contains(server) || (Id is null && server.RaftClusterId is null);
+
+    /// <summary>Whether the server's tags agree with this record, so that a request would show nothing new.</summary>
+    public bool Describes(ServerMember server) =>
+        Id is null ? server.RaftClusterId is null && Peers.Contains(server.Id) : server.IsAdmittedByTags(Id);
 
     /// <summary>Writes the cluster ID on the first line, and each node ID on a further line.</summary>
     public string Format() =>

@@ -11,6 +11,9 @@ internal sealed record CoreOptions
 
     public required ServerId LocalId { get; init; }
 
+    /// <inheritdoc cref="Driver.RaftOptions.WaitsForLeader"/>
+    public bool WaitsForLeader { get; init; }
+
     public TimeSpan HeartbeatInterval { get; init; } = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How long the leader waits before it probes a follower that lacks entries again.</summary>

@@ -36,8 +36,9 @@ internal sealed class FollowerRole : RoleState
         _heardAt = isStart || leader is not null ? core.Now : null;
         _search = isStart && !core.IsOnlyVoter && core.Configuration.IsVoter(core.Self) ? new LeaderSearch(core) : null;
 
-        // The only voter campaigns at once: no other server can lead.
-        _campaignAt = leader is null && core.IsOnlyVoter ? core.Now : core.Now + core.RandomElectionTimeout();
+        // The only voter campaigns as soon as it may, because no other server can lead.
+        var earliest = core.AbstainsUntil > core.Now ? core.AbstainsUntil : core.Now;
+        _campaignAt = leader is null && core.IsOnlyVoter ? earliest : core.Now + core.RandomElectionTimeout();
     }
 
     public override RaftRole Kind => RaftRole.Follower;

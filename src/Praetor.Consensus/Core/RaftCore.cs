@@ -35,6 +35,7 @@ internal sealed class RaftCore
         State = recovered.State.Term >= Log.LastTerm ? recovered.State : new HardState(Log.LastTerm, null);
         Commit = _handedOver = Snapshot.Index;
         Now = now;
+        AbstainsUntil = options.WaitsForLeader && IsOnlyVoter ? now + options.ElectionTimeout : default;
         Role = new FollowerRole(this, leader: null, isStart: State.Term > default(Term));
     }
 
@@ -102,7 +103,10 @@ internal sealed class RaftCore
     /// <summary>The term whose leader this server asks to step down, or null.</summary>
     public Term? Objection { get; private set; }
 
-    /// <summary>Until this time, a leader that has stepped down on request starts no election by itself.</summary>
+    /// <summary>
+    /// Until this time, the server starts no election by itself. That applies to a leader that has stepped down on
+    /// request, and to an only voter that <see cref="CoreOptions.WaitsForLeader"/>.
+    /// </summary>
     public TimeSpan AbstainsUntil { get; set; }
 
     /// <summary>

@@ -23,6 +23,15 @@ internal static class ClusterRecovery
     )
     {
         var tail = disk.Recovered.Tail;
+        if (tail.Last == default && disk.AcceptedLoss is not null && raftPeers.Servers is [_])
+        {
+            // The only server has lost its whole log, and the operator has chosen to start again with an empty state.
+            var first = new LogWrite(0);
+            first.Operations.Add(new LogOperation.Append(ConfigurationCodec.FirstEntry(raftPeers)));
+            await disk.Log.WriteAsync([first]);
+            return;
+        }
+
         if (tail.Last == default)
         {
             throw new StorageException(

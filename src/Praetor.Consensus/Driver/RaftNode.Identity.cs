@@ -29,7 +29,7 @@ public sealed partial class RaftNode
             return;
         }
 
-        var id = RaftClusterId.Create(Identity.Began, random);
+        var id = RaftClusterId.Create(random);
         if (View.Configuration.Servers is [_])
         {
             Identity.Adopt(id); // A single server needs no agreement, and its log keeps the indexes of Consul's.

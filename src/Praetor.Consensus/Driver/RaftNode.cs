@@ -337,7 +337,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             throw new StorageException(
                 $"{directory} contains the data of server {only.Id} at {only.Address}, "
                     + $"but the ID of this server is {options.LocalId}. A server must keep its ID. "
-                    + $"Start this server with -node-id {only.Id}"
+                    + $"Start this server with -node-id {only.Id}. If this host is a clone of that server, delete {directory} instead"
             );
         }
     }
@@ -372,7 +372,6 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
                 SegmentBytes = options.SegmentBytes,
                 SnapshotsRetained = options.SnapshotsRetained,
                 Salt = (uint)seams.Random.NextInt64(1, 1L + uint.MaxValue),
-                BootstrapConfiguration = options.BootstrapConfiguration,
             }
         );
         ReportRecovery(logger, disk);
@@ -432,6 +431,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         new()
         {
             LocalId = options.LocalId,
+            WaitsForLeader = options.WaitsForLeader,
             HeartbeatInterval = times.HeartbeatInterval,
             ElectionTimeout = times.ElectionTimeout,
             LeaderLease = times.LeaderLease,

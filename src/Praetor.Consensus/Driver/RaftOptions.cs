@@ -9,10 +9,10 @@ public sealed record RaftOptions
     public required string LocalAddress { get; init; }
 
     /// <summary>
-    /// The configuration to bootstrap with if the disk has no state. Null makes the server wait until a leader adds it.
-    /// A single server elects itself at once.
+    /// Whether a server that starts as the only voter first waits for an election timeout. Its disk may be from before
+    /// the cluster grew, and the real leader then needs that time to reach it. Otherwise the server elects itself at once.
     /// </summary>
-    public ServerConfiguration? BootstrapConfiguration { get; init; }
+    public bool WaitsForLeader { get; init; }
 
     /// <summary>The highest cluster version that this server supports. Its Raft messages announce the version.</summary>
     public int ClusterVersionMax { get; init; } = 1;

@@ -25,18 +25,11 @@ public sealed partial class RaftIdentity(IDisk disk, string directory, TimeProvi
     private RaftClusterId? _id;
     private bool _isSaved;
 
-    // Only the apply loop writes these two fields once the node runs.
+    // Only the apply loop writes this field once the node runs.
     private volatile ServerId[] _peers = [];
-    private long _beganTicks;
 
     /// <summary>Null until a leader has created the ID and this server has learned it.</summary>
     public RaftClusterId? Id => Volatile.Read(ref _id);
-
-    /// <summary>
-    /// The time of the first leader's first entry, or the default if this process has not applied that entry. Any later
-    /// entry could make an upgraded cluster look newer than the cluster that has replaced it.
-    /// </summary>
-    internal DateTimeOffset Began => new(Volatile.Read(ref _beganTicks), TimeSpan.Zero);
 
     /// <summary>Whether any Raft configuration that this process has applied lists the server.</summary>
     public bool HasBeenPeer(ServerId server) => _peers.Contains(server);
@@ -99,16 +92,10 @@ public sealed partial class RaftIdentity(IDisk disk, string directory, TimeProvi
     }
 
     /// <summary>
-    /// Examines a committed entry. A leader proposes the ID as the payload of a barrier, which older servers ignore.
+    /// Examines a committed entry. A leader proposes the ID as the payload of a barrier, which Consul ignores.
     /// </summary>
     internal void Observe(LogEntry entry)
     {
-        // Entry 1 is the initial configuration, which has no time.
-        if (entry.Index.Value == 2)
-        {
-            Volatile.Write(ref _beganTicks, entry.AppendedAt.ToDateTimeOffset().UtcTicks);
-        }
-
         if (entry is { Type: LogEntryType.Barrier, Data.Length: RaftClusterId.Length })
         {
             Adopt(RaftClusterId.Parse(Encoding.ASCII.GetString(entry.Data.Span)));

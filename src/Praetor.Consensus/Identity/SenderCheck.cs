@@ -137,7 +137,7 @@ internal sealed partial class SenderCheck(
 
     /// <summary>
     /// Evaluates a request on a server that has no Raft cluster ID. The sender may be a peer that was added while this
-    /// server was down, so it is enough that the request names this server. Consul and 1.0.0-rc.2 name no receiver.
+    /// server was down, so it is enough that the request names this server. Consul names no receiver.
     /// </summary>
     private bool IsKnownWithoutId(RpcHeader request, ServerId sender, RaftView now) =>
         now.LastLog == default

@@ -44,9 +44,7 @@ internal sealed class RaftDisk : IDisposable
     /// 4. A torn write is truncated from the log.
     /// 5. After a crash, the log may end before the snapshot or contradict it. An empty segment after the snapshot then
     ///    replaces the log. The first start also creates an empty segment, before it writes anything else.
-    /// 6. A server without entries bootstraps if its options say so. It writes term 1, and the configuration as entry
-    ///    1. If a crash leaves only the term, the next start repeats this step.
-    /// 7. All recovered entries now count as durable. The durable index loop saves that index.
+    /// 6. All recovered entries now count as durable. The durable index loop saves that index.
     /// </remarks>
     /// <exception cref="StorageException">
     /// The disk fails, is locked, holds a Consul raft.db, or has lost data.

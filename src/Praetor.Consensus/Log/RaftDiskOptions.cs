@@ -15,9 +15,4 @@ internal sealed record RaftDiskOptions
     /// Random and not zero, for the segments that this process begins; see <see cref="RecordPlace"/>.
     /// </summary>
     public required uint Salt { get; init; }
-
-    /// <summary>
-    /// The configuration to bootstrap a cluster with, if this server has never acknowledged anything; or null.
-    /// </summary>
-    public ServerConfiguration? BootstrapConfiguration { get; init; }
 }

@@ -55,16 +55,6 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             tail.CompactTo(snapshot.Index);
         }
 
-        if (options.BootstrapConfiguration is { } bootstrap && tail.Last == default)
-        {
-            state = await BootstrapAsync(segments, bootstrap, state);
-            segments = SegmentRecovery.Read(disk, _logDirectory);
-
-            // Cuts the space that this write has reserved: the log below appends at the end of the file.
-            await MakeDurableAsync(segments);
-            tail = BuildTail(segments, snapshot);
-        }
-
         // A new server writes term 0 too, because it may store a leader's snapshot before the core writes a term
         // (regression: raft seed 86).
         if (state is null)
@@ -199,22 +189,6 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         using var log = new SegmentedLog(disk, options, _mark, segments, snapshot.Term);
         await log.WriteAsync([write]);
         return SegmentRecovery.Read(disk, _logDirectory) with { Torn = segments.Torn };
-    }
-
-    private async ValueTask<HardState> BootstrapAsync(
-        RecoveredSegments segments,
-        ServerConfiguration bootstrap,
-        HardState? state
-    )
-    {
-        var entry = ConfigurationCodec.FirstEntry(bootstrap);
-
-        // A later term is there only when the operator has accepted the loss of a whole log; terms never fall.
-        var write = new LogWrite(0) { State = state?.Term > entry.Term ? state : new HardState(entry.Term, null) };
-        write.Operations.Add(new LogOperation.Append(entry));
-        using var log = new SegmentedLog(disk, options, _mark, segments, default);
-        await log.WriteAsync([write]);
-        return write.State;
     }
 
     /// <remarks>

@@ -59,7 +59,14 @@ public sealed class GossipPool : IAsyncDisposable
     /// <summary>The pool as this member sees it; never waits.</summary>
     public PoolView View => _loop.View;
 
+    /// <summary>Whether the snapshot of an earlier run lists other members, which this member tries to rejoin.</summary>
+    public bool RemembersMembers => _rejoin.HasAddresses;
+
     public PortTrials Trials { get; }
+
+    /// <summary>Whether a join address is this member's own IP address and port. A host name is not resolved.</summary>
+    public bool IsOwnAddress(string address) =>
+        JoinAddress.ParseLiteral(address, _options.DefaultPort) == _options.Member.Address.Plain();
 
     public string Name => _options.Member.Name;
 

@@ -42,6 +42,19 @@ internal static class JoinAddress
         return [.. found.Take(AddressesMax).Select(it => new GossipAddress(it, port).Plain())];
     }
 
+    /// <summary>Returns the address and the port, or null if the text is not an IP address with an optional port.</summary>
+    public static GossipAddress? ParseLiteral(string text, int defaultPort)
+    {
+        if (IPText.TryParseHost(text.Trim('[', ']'), out var address))
+        {
+            return new GossipAddress(address, (ushort)defaultPort).Plain();
+        }
+
+        return IPText.TryParseEndPoint(text, out var it)
+            ? new GossipAddress(it.Address, (ushort)it.Port).Plain()
+            : null;
+    }
+
     /// <summary>The node's name before the slash; empty if there is none.</summary>
     public static string ParseNode(string text) => text[..Math.Max(0, text.IndexOf('/', StringComparison.Ordinal))];
 

@@ -43,6 +43,8 @@ internal sealed partial class Rejoin(
     private int _tried;
     private volatile bool _hasJoined;
 
+    public bool HasAddresses => _addresses.Length > 0;
+
     public async Task RunAsync(CancellationToken stopping)
     {
         var member = options.Member;

@@ -79,7 +79,7 @@ public sealed partial record RepairedNode
     /// <summary>Empty if the agent has never started.</summary>
     public string NodeId { get; init; } = "";
 
-    /// <summary>Empty if the agent has not seen a Raft cluster ID yet.</summary>
+    /// <summary>A server's Raft cluster ID. Empty for a client agent, and for a server that has no ID yet.</summary>
     public string RaftClusterId { get; init; } = "";
 
     /// <summary>The IP address that the agent advertises.</summary>

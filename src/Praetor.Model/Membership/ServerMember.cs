@@ -36,8 +36,8 @@ public sealed record ServerMember
     public int ClusterVersion { get; init; }
 
     /// <summary>
-    /// The ID of its Raft cluster. It is null in the WAN pool, for servers of Consul and of 1.0.0-rc.2, and for a server
-    /// that is starting or has not joined a cluster yet.
+    /// The ID of its Raft cluster. It is null in the WAN pool, for servers of Consul, and for a server that is starting
+    /// or has not joined a cluster yet.
     /// </summary>
     public RaftClusterId? RaftClusterId { get; init; }
 

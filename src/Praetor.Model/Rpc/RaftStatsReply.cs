@@ -22,6 +22,10 @@ public sealed partial record RaftStatsReply
     [WireField(OmitEmpty = true)]
     public string ID { get; init; } = "";
 
+    /// <summary>The number of voters in the server's Raft configuration. Only Praetor sends it.</summary>
+    [WireField(OmitEmpty = true)]
+    public int Voters { get; init; }
+
     /// <summary>The ID of the server's Raft cluster, or empty if it has none. Only Praetor sends it.</summary>
     [WireField(OmitEmpty = true)]
     public string RaftClusterID { get; init; } = "";

@@ -23,7 +23,7 @@ internal static class OtherClusters
                 Kind = FindingKinds.TwoClusters,
                 Problem =
                     $"Two clusters run in this datacenter. This cluster has {Describe(own, ownServers)}. "
-                    + $"{CompareAge(other.Key, own)} cluster has {Describe(other.Key, other)}",
+                    + $"The other cluster has {Describe(other.Key, other)}",
                 Remedy =
                     "Stop the servers of the cluster that you do not need. "
                     + "Follow \"Two clusters run in one datacenter\" in docs/howto/recover-a-cluster.md",
@@ -32,14 +32,4 @@ internal static class OtherClusters
 
     private static string Describe(RaftClusterId? id, IEnumerable<ServerMember> servers) =>
         $"the servers {string.Join(", ", servers.Select(static it => $"{it.Name} at {it.Address.Address}"))} ({(id is null ? "no Raft cluster ID" : $"Raft cluster ID {id}")})";
-
-    private static string CompareAge(RaftClusterId? other, RaftClusterId? own)
-    {
-        if (other is not { HasKnownAge: true } || own is not { HasKnownAge: true })
-        {
-            return "The other";
-        }
-
-        return other.IsOlderThan(own) ? "An older" : "A newer";
-    }
 }

@@ -28,7 +28,7 @@ internal sealed partial class MachineHandlers
         // The token is found in any case of the name, but it permits only the name in lowercase.
         var keepsToken = ObjectNames.IsIdentity(request.Node) && IsAgentToken(node.AgentToken, request.Node);
         var fault = keepsToken ? ValidateAddress(request.Node, node) : Authorize(request, store.View());
-        if ((fault ?? ValidateCluster(request.IsServer, node)) is { } rejection)
+        if ((fault ?? ValidateCluster(node)) is { } rejection)
         {
             return rejection;
         }
@@ -64,21 +64,14 @@ internal sealed partial class MachineHandlers
 
     /// <summary>
     /// A cluster from <c>init -restore</c> has the CA of the old cluster, so the join token's pin fits both. A server
-    /// never changes its Raft cluster, and a client agent moves only to a newer cluster (decision 0022).
+    /// never changes its Raft cluster (decision 0022). A client agent sends no ID, because it can follow another cluster.
     /// </summary>
-    private RpcError? ValidateCluster(bool isServer, RepairedNode node)
-    {
-        if (servers.ClusterId() is not { } own || RaftClusterId.Parse(node.RaftClusterId) is not { } used)
-        {
-            return null;
-        }
-
-        return (isServer ? own != used : own.IsOlderThan(used))
+    private RpcError? ValidateCluster(RepairedNode node) =>
+        servers.ClusterId() is { } own && RaftClusterId.Parse(node.RaftClusterId) is { } used && own != used
             ? RpcError.Invalid(
                 $"this node belongs to the Raft cluster {used}, but the servers belong to {own}. See \"Two clusters run in one datacenter\" in docs/howto/recover-a-cluster.md"
             )
             : null;
-    }
 
     /// <summary>A script that repairs all nodes with a long-lived join token must not undo a revocation.</summary>
     private static RpcError? ValidateRevocation(MachineRequest request, AclToken join, StateView view) =>

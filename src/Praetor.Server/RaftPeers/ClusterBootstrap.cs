@@ -2,10 +2,8 @@ using Microsoft.Extensions.Logging;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
-using Praetor.Gossip.Pool;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
-using Praetor.ServerCalls;
 
 namespace Praetor.Server.RaftPeers;
 
@@ -16,8 +14,8 @@ namespace Praetor.Server.RaftPeers;
 /// <remarks>
 /// <list type="number">
 /// <item>
-/// Wait until enough servers are alive, their settings do not conflict (<see cref="BootstrapStep"/>), and the list of
-/// servers has not changed for a second.
+/// Wait until the agent has searched for an existing cluster, enough servers are alive, their settings do not conflict
+/// (<see cref="BootstrapStep"/>), and the list of servers has settled.
 /// </item>
 /// <item>
 /// Ask each server for its Raft peers. If any server has peers, wait until the leader of that cluster adds this server.
@@ -28,20 +26,14 @@ namespace Praetor.Server.RaftPeers;
 /// </remarks>
 internal sealed partial class ClusterBootstrap(
     RaftNode raft,
-    ServerId local,
-    GossipPool lan,
-    IRemoteServers remote,
+    RaftServer local,
+    ServerSeams seams,
     ServerSettings settings,
-    TimeProvider time,
     ILogger<ClusterBootstrap> logger
 )
 {
     // Polling cannot miss an event, and it runs only until the cluster exists.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
-
-    // Wait for one second without a membership change, because more servers may arrive than expected. For example,
-    // three servers with bootstrap_expect=2 could otherwise bootstrap two overlapping clusters.
-    private const int UnchangedRoundsMin = 4;
 
     // As in Consul, the retries follow after 1, 2, 4, 8 and 16 s.
     private const int AttemptsMax = 6;
@@ -66,7 +58,7 @@ internal sealed partial class ClusterBootstrap(
         while (!HasLog)
         {
             var step = Next();
-            if (step is BootstrapStep.QueryServers send && IsSettled(send) && await TryFoundAsync(send, stopping))
+            if (step is BootstrapStep.QueryServers send && IsSettled(send) && await TryBootstrapAsync(send, stopping))
             {
                 return;
             }
@@ -77,36 +69,36 @@ internal sealed partial class ClusterBootstrap(
             }
 
             _last = step;
-            await Task.Delay(Interval, time, stopping);
+            await Task.Delay(Interval, seams.Time, stopping);
         }
 
         // The leader usually adds a server before that server has queried the Raft peers.
         var leader = raft.View.Leader?.Id;
-        var members = GossipServer.From(lan.View.Members, settings.Datacenter);
-        LogAddedToCluster(logger, members.FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
+        LogAddedToCluster(logger, ListServers().FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
     }
 
     /// <summary>
-    /// Whether the servers have been the same for long enough. A server that expects only itself need not wait for
-    /// others.
+    /// Whether the search is over, and the servers have been the same for long enough. For a server that bootstraps
+    /// alone, the delay begins after the search, which would otherwise hide it.
     /// </summary>
     private bool IsSettled(BootstrapStep.QueryServers send)
     {
-        _unchangedRounds = IsSame(send, _last) ? _unchangedRounds + 1 : 0;
-        return settings.BootstrapExpect == 1 || _unchangedRounds >= UnchangedRoundsMin;
+        var hasSearched = seams.HasSearched();
+        _unchangedRounds =
+            IsSame(send, _last) && (hasSearched || settings.BootstrapExpect > 1) ? _unchangedRounds + 1 : 0;
+        return hasSearched && Interval * _unchangedRounds >= send.Delay;
     }
 
     private bool HasLog => raft.View.LastLog > default(LogIndex);
 
-    private BootstrapStep Next() =>
-        BootstrapStep.Next(GossipServer.From(lan.View.Members, settings.Datacenter), local, settings.BootstrapExpect);
+    private IReadOnlyList<GossipServer> ListServers() => GossipServer.From(seams.Lan.View.Members, settings.Datacenter);
+
+    private BootstrapStep Next() => BootstrapStep.Next(ListServers(), local, settings.BootstrapExpect);
 
     /// <summary>Bootstraps the cluster unless it exists. Returns true if this server has nothing more to do.</summary>
-    private async ValueTask<bool> TryFoundAsync(BootstrapStep.QueryServers send, CancellationToken stopping)
+    private async ValueTask<bool> TryBootstrapAsync(BootstrapStep.QueryServers send, CancellationToken stopping)
     {
-        var responses = await Task.WhenAll(
-            send.Servers.Where(it => it.Id != local).Select(it => RequestAsync(it, stopping).AsTask())
-        );
+        var responses = await Task.WhenAll(send.Servers.Select(it => RequestAsync(it, stopping).AsTask()));
         if (Array.Find(responses, static it => it.HasCluster) is { Member: { } member })
         {
             LogClusterExists(logger, member.Name);
@@ -120,7 +112,7 @@ internal sealed partial class ClusterBootstrap(
             return false;
         }
 
-        LogBootstraps(logger, string.Join(',', send.Servers.Select(static it => it.Address)));
+        LogBootstraps(logger, string.Join(',', send.Configuration.Servers.Select(static it => it.Address)));
         var status = await raft.BootstrapAsync(send.Configuration, stopping);
         if (status != ClusterChangeStatus.Done)
         {
@@ -136,13 +128,13 @@ internal sealed partial class ClusterBootstrap(
         var request = new DCSpecificRequest { Datacenter = settings.Datacenter, AllowStale = true };
         for (var attempt = 1; ; attempt++)
         {
-            var result = await remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, stopping);
+            var result = await seams.Remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, stopping);
             if (result.TryGet(out var peers, out var error))
             {
                 return new PeersResponse(member, IsKnown: true, HasCluster: peers is { Count: > 0 });
             }
 
-            if (attempt == AttemptsMax || HasLog)
+            if (attempt == AttemptsMax || HasLog || !ListServers().Any(it => it.IsAlive && it.Id == member.Id))
             {
                 LogGaveUp(logger, member.Name, error.Text);
                 return new PeersResponse(member, IsKnown: false, HasCluster: false);
@@ -150,12 +142,14 @@ internal sealed partial class ClusterBootstrap(
 
             var pause = Retries.After(attempt);
             LogNoResponse(logger, member.Name, pause, error.Text);
-            await Task.Delay(pause, time, stopping);
+            await Task.Delay(pause, seams.Time, stopping);
         }
     }
 
     private static bool IsSame(BootstrapStep.QueryServers before, BootstrapStep now) =>
-        now is BootstrapStep.QueryServers query && query.Configuration.Equals(before.Configuration);
+        now is BootstrapStep.QueryServers query
+        && query.Configuration.Equals(before.Configuration)
+        && query.Servers.Select(static it => it.Id).SequenceEqual(before.Servers.Select(static it => it.Id));
 
     private sealed record PeersResponse(GossipServer Member, bool IsKnown, bool HasCluster);
 
@@ -168,7 +162,8 @@ internal sealed partial class ClusterBootstrap(
     [LoggerMessage(
         EventId = 5403,
         Level = LogLevel.Information,
-        Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. Its leader will add this server"
+        Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. Its leader will add this server. "
+            + "To start a new cluster instead, stop that cluster's servers, and restart this server"
     )]
     private static partial void LogClusterExists(ILogger logger, string server);
 

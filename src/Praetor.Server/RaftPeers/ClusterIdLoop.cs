@@ -8,9 +8,8 @@ using Praetor.ServerCalls;
 namespace Praetor.Server.RaftPeers;
 
 /// <summary>
-/// Saves the Raft cluster ID and announces it in gossip. It then helps Raft to recognize a leader that runs Consul or
-/// 1.0.0-rc.2, and that was added while this server was down. Such a leader has neither the cluster ID nor a known
-/// node ID.
+/// Saves the Raft cluster ID and announces it in gossip. It then helps Raft to recognize a leader that runs Consul, and
+/// that was added while this server was down. Such a leader has neither the cluster ID nor a known node ID.
 /// </summary>
 internal sealed partial class ClusterIdLoop(
     RaftNode raft,

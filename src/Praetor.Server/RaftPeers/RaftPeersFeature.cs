@@ -1,3 +1,4 @@
+using Praetor.Consensus;
 using Praetor.Server.Autopilot;
 using Praetor.Server.Versions;
 
@@ -22,11 +23,9 @@ internal static class RaftPeersFeature
 
         var bootstrap = new ClusterBootstrap(
             core.Raft,
-            core.LocalId,
-            core.Seams.Lan,
-            core.Seams.Remote,
+            new RaftServer(core.LocalId, core.LocalAddress, Suffrage.Voter),
+            core.Seams,
             core.Settings,
-            core.Time,
             core.Logger<ClusterBootstrap>()
         );
         core.Loops.Add(("bootstrap", bootstrap.RunAsync));

@@ -45,6 +45,7 @@ internal sealed class StatusHandlers(RaftNode raft, ServerId local, StateQuota q
             LastTerm = view.LastLogTerm.Value,
             LastIndex = view.LastLog.Value,
             ID = local.Value,
+            Voters = view.Configuration.VoterCount,
             RaftClusterID = raft.Identity.Id?.Text ?? "",
             StateQuotaBytes = quota.OwnBytesMax,
         };

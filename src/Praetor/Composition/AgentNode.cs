@@ -116,7 +116,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // 3. The role. The local agent comes first, so that an invalid service prevents a conversion of Consul's data.
         var report = CreateReport(_pools, certificates);
-        var role = CreateRole(data.Disk, _pools, certificates, access, report);
+        var role = CreateRole(data.Disk, _pools, pools.CreateSearch(_pools), certificates, access, report);
         var links = CreateLinks(role);
         var agent = await StartAgentAsync(AgentSeams(data, role, links, _pools, certificates));
         await StartRoleAsync(role, links, data.Disk, _pools);
@@ -252,6 +252,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private IAgentRole CreateRole(
         IDisk disk,
         AgentPools pools,
+        ClusterSearch search,
         AgentCertificates certificates,
         AccessLogs access,
         OwnReport report
@@ -259,7 +260,19 @@ internal sealed partial class AgentNode : IAsyncDisposable
     {
         var tls = new ServerPortTls(certificates, _config.Node);
         _role = _config.Node.Server
-            ? new ServerRole(_config, NodeId, disk, pools, tls, _ids, access, report, _loggers, _telemetry.Metrics)
+            ? new ServerRole(
+                _config,
+                NodeId,
+                disk,
+                pools,
+                search,
+                tls,
+                _ids,
+                access,
+                report,
+                _loggers,
+                _telemetry.Metrics
+            )
             : new ClientRole(_config, disk, pools, tls, _loggers, _telemetry.Metrics);
         return _parts.Add(_role, static it => it.EndWaits());
     }

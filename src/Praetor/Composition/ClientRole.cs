@@ -91,6 +91,9 @@ internal sealed class ClientRole : IAgentRole
     /// </summary>
     public RemoteServerLink RemoteLink { get; }
 
+    /// <summary>Called when the agent has moved to another Raft cluster. It must not block.</summary>
+    public Action? ClusterChanged { get; set; }
+
     public (long State, long Restoring) MeasureState() => default;
 
     public IRemoteSubscriptions Subscriptions => _outgoing.Grpc;
@@ -113,7 +116,11 @@ internal sealed class ClientRole : IAgentRole
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
-        background.Run("cluster-choice", ending => _cluster.RunAsync(RemoteLink.MembersChanged, ending), stopping);
+        background.Run(
+            "cluster-choice",
+            ending => _cluster.RunAsync(RemoteLink.MembersChanged, () => ClusterChanged?.Invoke(), ending),
+            stopping
+        );
         background.Run("server-choice", RemoteLink.RunAsync, stopping);
         background.Run("server-probes", RemoteLink.RunProbesAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);

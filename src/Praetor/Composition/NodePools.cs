@@ -48,6 +48,16 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
         }
     }
 
+    /// <summary>Creates a server's search for an existing cluster, which <see cref="RunJoins"/> runs.</summary>
+    public ClusterSearch CreateSearch(AgentPools pools) =>
+        new(
+            pools.Lan,
+            config.Join.RetryJoin,
+            ServerRole.ComputeElectionTimeout(config),
+            TimeProvider.System,
+            loggers.CreateLogger<ClusterSearch>()
+        );
+
     /// <summary>Forwards the events of the pools to the role and to the local agent.</summary>
     public void RunEvents(
         AgentPools pools,
@@ -58,6 +68,11 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
     )
     {
         Action<SerfEvent.Member> memberChanged = role.MemberChanged;
+        if (role is ClientRole client)
+        {
+            client.ClusterChanged = agent.ServerJoined;
+        }
+
         if (pools.Wan is { } wan)
         {
             var flood = new WanFlood(
@@ -98,6 +113,15 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
         var join = config.Join;
         var lan = Loop(pools.Lan, "LAN", new JoinSettings(join.RetryJoin, join.RetryInterval, join.RetryMax));
         background.Run("join LAN", JoinLanAsync, stopping);
+        if (role is ServerRole { Search: { IsFinished: false } search })
+        {
+            background.Run(
+                "cluster search",
+                ending => search.RunAsync(HasLostServers, JoinDiscovery.FindAsync, ending),
+                stopping
+            );
+        }
+
         if (pools.Wan is { } wan)
         {
             var loop = Loop(wan, "WAN", new JoinSettings(join.RetryJoinWan, join.RetryIntervalWan, join.RetryMaxWan));

@@ -70,6 +70,7 @@ internal sealed class ServerRole : IAgentRole
     /// <param name="nodeId">The agent's UUID, which is the server's ID in Raft.</param>
     /// <param name="disk">The data directory.</param>
     /// <param name="pools">The gossip pools.</param>
+    /// <param name="search">Looks for an existing cluster after the start.</param>
     /// <param name="tls">TLS between agents and servers.</param>
     /// <param name="ids">Generates UUIDs, such as session IDs.</param>
     /// <param name="access">Where the calls of other agents are logged.</param>
@@ -81,6 +82,7 @@ internal sealed class ServerRole : IAgentRole
         string nodeId,
         IDisk disk,
         AgentPools pools,
+        ClusterSearch search,
         ServerPortTls tls,
         IIdSource ids,
         AccessLogs access,
@@ -90,10 +92,11 @@ internal sealed class ServerRole : IAgentRole
     )
     {
         _id = new ServerId(nodeId);
+        Search = search;
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
         _absenceMax = config.Node.ServerRejoinAgeMax;
         _outgoing = new OutgoingCalls(config, tls, loggers, meters);
-        var raft = BuildRaftOptions(config, _id);
+        var raft = BuildRaftOptions(config, _id) with { WaitsForLeader = search.HasJoinAddresses };
         _conversion = new(disk, raft, TimeProvider.System, new Random(), loggers.CreateLogger<ConsulConversion>());
         _server = new PraetorServer(
             BuildSettings(config),
@@ -102,6 +105,7 @@ internal sealed class ServerRole : IAgentRole
             {
                 Tls = tls.Details,
                 MakeReport = report.MakeAsync,
+                HasSearched = () => search.IsFinished,
                 CAKey = NodeMachine.ReadCAKey(config),
                 ReadLoad = () => meters.CopyLoad(config.Node),
             }
@@ -135,6 +139,8 @@ internal sealed class ServerRole : IAgentRole
     }
 
     public FairQueue Queue { get; }
+
+    public ClusterSearch Search { get; }
 
     public (long State, long Restoring) MeasureState() => _server.MeasureState();
 
@@ -248,6 +254,9 @@ internal sealed class ServerRole : IAgentRole
         await _outgoing.DisposeAsync();
         await _server.DisposeAsync();
     }
+
+    public static TimeSpan ComputeElectionTimeout(AgentConfig config) =>
+        TimeSpan.FromSeconds(config.Performance.RaftMultiplier);
 
     private ServerSeams CreateSeams(
         AgentConfig config,
@@ -369,7 +378,7 @@ internal sealed class ServerRole : IAgentRole
             AllowsAutoEncrypt = config.AutoEncrypt.AllowTls,
             AutoConfig = BuildAutoConfig(config),
             Domain = config.Node.Domain,
-            BootstrapExpect = config.Node.BootstrapExpect,
+            BootstrapExpect = config.Node.Bootstrap || config.DevMode ? 1 : config.Node.BootstrapExpect,
             Autopilot = new AutopilotConfig
             {
                 CleanupDeadServers = config.Autopilot.CleanupDeadServers,
@@ -428,13 +437,8 @@ internal sealed class ServerRole : IAgentRole
         {
             LocalId = id,
             LocalAddress = address,
-            // If this is null, the server waits until a leader adds it or bootstrap_expect is reached.
-            BootstrapConfiguration =
-                config.Node.Bootstrap || config.DevMode
-                    ? new ServerConfiguration([new RaftServer(id, address, Suffrage.Voter)])
-                    : null,
             HeartbeatInterval = TimeSpan.FromMilliseconds(100 * multiplier),
-            ElectionTimeout = TimeSpan.FromSeconds(multiplier),
+            ElectionTimeout = ComputeElectionTimeout(config),
             LeaderLease = TimeSpan.FromMilliseconds(500 * multiplier),
             SnapshotInterval = snapshots.Interval,
             SnapshotThreshold = snapshots.Threshold,

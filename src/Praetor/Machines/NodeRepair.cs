@@ -34,7 +34,7 @@ internal sealed class NodeRepair(MachineFiles files, AgentConfig existing)
             {
                 AgentToken = existing.Acl.Agent,
                 NodeId = NodeIdentity.Read(_disk) ?? "",
-                RaftClusterId = existing.Node.Server ? ReadServerClusterId() : saved.ReadClientClusterId(),
+                RaftClusterId = existing.Node.Server ? ReadServerClusterId() : "",
                 Address = (isRunning ? existing : wanted).Addresses.Advertise.ToString(),
                 IsDryRun = isRunning,
             }

@@ -43,5 +43,4 @@ follow s2 'restore -force backup.snap'
 eventually "the key is restored" kept s3
 not_run 'init -restore'  # The regression test init-restore-rebuilds-a-cluster runs this command.
 not_run accept-data-loss # It takes a damaged log, as the tests of Praetor.Consensus make one.
-not_run raft-cluster     # The regression test two-clusters-in-one-datacenter moves a client agent.
 followed

@@ -37,7 +37,7 @@ def list_keys(agent):
 
 def test_old_servers_return_after_a_rebuild():
     old = start_cluster()
-    (old_id,) = {read_cluster_id(it) for it in old}
+    assert len({read_cluster_id(it) for it in old}) == 1, "the servers agree on the ID"
     client = start_client(5)
     wait_until(lambda: try_write(client, "old"), "the client agent writes to the old cluster")
     for server in old:
@@ -57,20 +57,14 @@ def test_old_servers_return_after_a_rebuild():
     assert list_voters(new) == [new.address], "no old server becomes a peer"
     wait_until(lambda: new.resolve("consul.service.consul") == [new.address], "DNS lists no old server")
 
-    new.kill()
     client.kill()
     client.start(wait=False)
     wait_until(lambda: client.try_get("/v1/agent/self"), "the client agent runs")
     client.manage("PUT", f"/v1/agent/join/{old[1].address}")
-    wait_until(lambda: read_members(client).get(new.node) != 1, "the new server has failed")
-    assert not try_write(client, "stray"), "a restarted client agent does not move to the older cluster"
+    assert wait_until(lambda: list_keys(client), "the client agent reads") == ["new"], "a restart does not move it"
 
-    client.kill()
-    Path(client.data_dir, "raft-cluster").write_text(old_id)
-    client.start(wait=False)
-    wait_until(lambda: client.try_get("/v1/agent/self"), "the client agent runs")
-    client.manage("PUT", f"/v1/agent/join/{old[1].address}")
-    wait_until(lambda: list_keys(client) == ["old"], "an operator can move the client agent")
+    new.kill()
+    wait_until(lambda: list_keys(client) == ["old"], "the client agent moves to the only cluster that has a leader")
 
 
 def test_snapshot_restore_and_peers_json_keep_the_id():

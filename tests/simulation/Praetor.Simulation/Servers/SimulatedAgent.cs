@@ -80,7 +80,7 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
                 static _ => { }
             ).RunAsync
         );
-        Member.Run("cluster-choice", stopping => cluster.RunAsync(_remote.MembersChanged, stopping));
+        Member.Run("cluster-choice", stopping => cluster.RunAsync(_remote.MembersChanged, static () => { }, stopping));
         Member.Run("server-choice", _remote.RunAsync);
         Member.Run("server-probes", _remote.RunProbesAsync);
         Member.Run("service-views", _views.RunAsync);

@@ -66,7 +66,6 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             SegmentBytes = SegmentBytes,
             SnapshotsRetained = 2,
             Salt = (uint)cluster.Random.Next(1, int.MaxValue),
-            BootstrapConfiguration = bootstrap,
         };
         var opening = RaftDisk.OpenAsync(disk, options).AsTask();
         _open = SimCluster.Finished(opening);
@@ -93,6 +92,10 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
 
         // As the driver's loop for the durable index does when it starts.
         SimCluster.Finished(_open.Mark.SaveAsync().AsTask());
+        if (bootstrap is not null && recovered.Tail.Last == default)
+        {
+            Step(new BootstrapRequest(bootstrap));
+        }
     }
 
     /// <summary>

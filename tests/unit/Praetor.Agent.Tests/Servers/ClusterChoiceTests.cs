@@ -1,8 +1,10 @@
 using System.Text;
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Storage;
+using Praetor.Gossip.Serf;
 using Praetor.Model;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
@@ -11,129 +13,241 @@ using Praetor.ServerCalls;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Pools;
 using Xunit;
+using PoolWorld = Praetor.TestKit.Pools.PoolWorld;
 
 namespace Praetor.Agent.Tests.Servers;
 
 /// <summary>
-/// Goal: a client agent uses only the admitted servers of one cluster. Method: a simulated gossip pool, whose servers
-/// have numbers and report the peers that a test gives them. Each check restarts the agent.
+/// Goal: a client agent uses only the admitted servers of one cluster, and finds the only cluster that has a leader.
+/// Method: a simulated gossip pool, whose servers have numbers and report the peers that a test gives them.
 /// </summary>
 public sealed class ClusterChoiceTests : IRemoteServers
 {
     private const string Consul = "1.16.4:";
 
-    private static readonly string Old = BuildTag('1');
-    private static readonly string New = BuildTag('2');
+    private static readonly string Own = BuildTag('1');
+    private static readonly string Other = BuildTag('2');
+    private static readonly string Third = BuildTag('3');
 
     private readonly PoolWorld _world = new();
     private readonly MemoryDisk _disk = new();
-    private readonly Dictionary<string, int[]> _peers = [];
-    private readonly Dictionary<string, string> _clusterIds = [];
+    private readonly Dictionary<int, Server> _servers = [];
     private PoolMember? _client;
-
+    private ClusterChoice? _choice;
+    private Func<Task>? _stopChoice;
     private int _calls;
+    private int _moves;
 
-    private PoolMember Client => _client ??= _world.Start(20);
+    private PoolMember Client => _client ??= StartClient();
 
-    [Fact]
-    public void Agent_moves_only_to_a_newer_cluster_with_a_leader_after_its_servers_have_failed() =>
-        _world.Run(async _ =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Agent_stays_with_its_cluster_while_that_cluster_has_a_leader(bool isConsul) =>
+        Run(async () =>
         {
-            var old = await StartServerAsync(1, Old, 1);
+            await StartServerAsync(1, isConsul ? Consul : Own, 1);
             await AssertUsesAsync([1]);
             _calls = 0;
-            var rehearsal = await StartServerAsync(2, New, 2);
             await AssertUsesAsync([1]);
             Assert.Equal(0, _calls);
 
-            _peers[rehearsal.Name] = [];
-            await old.StopAsync();
+            await StartServerAsync(2, Other, 2, 3, 4);
             await AssertUsesAsync([1]);
-
-            _peers[rehearsal.Name] = [2];
-            await AssertUsesAsync([2]);
+            await RestartAgentAsync();
+            await AssertUsesAsync([1]);
+            Assert.Equal(0, _moves);
         });
 
-    /// <summary>Bug: after one forged gossip message, the agent rejected its real cluster as older for good.</summary>
+    /// <summary>Bug: the agent moved only to a newer cluster with an ID, and was otherwise cut off for good.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Agent_does_not_save_a_cluster_ID_that_the_server_does_not_confirm(bool hasChosenBefore) =>
-        _world.Run(async _ =>
+    public void Agent_moves_for_good_if_none_of_its_servers_is_alive(bool isOtherConsul) =>
+        Run(async () =>
         {
-            var server = await StartServerAsync(1, Old, 1);
-            var tags = server.Pool.View.Members.Single(it => it.Name == server.Name).Tags.ToDictionary();
-            if (hasChosenBefore)
+            var own = await StartServerAsync(1, Third, 1);
+            await AssertUsesAsync([1]);
+            var other = await StartServerAsync(2, isOtherConsul ? Consul : Other);
+            await own.Member.StopAsync();
+            await AssertUsesAsync([]);
+
+            other.Peers = [2];
+            await AssertUsesAsync([2], seconds: 10);
+            Assert.Equal(1, _moves);
+
+            await StartServerAsync(1, Third, 1);
+            await AssertUsesAsync([2]);
+        });
+
+    /// <summary>Bug: one survivor without a quorum kept all agents from a rebuilt cluster.</summary>
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void Agent_leaves_a_cluster_without_a_leader_after_30_seconds_and_returns(bool isConsul, bool restarts) =>
+        Run(async () =>
+        {
+            var own = await StartServerAsync(1, isConsul ? Consul : Own, 1);
+            await AssertUsesAsync([1]);
+            await StartServerAsync(2, Other, 2);
+            await AssertUsesAsync([1]);
+
+            own.Peers = [];
+            await AssertUsesAsync([1], seconds: 29);
+            await AssertUsesAsync([2], seconds: 15);
+
+            await (restarts ? RestartAgentAsync() : Task.CompletedTask);
+            await AssertUsesAsync([2]);
+            own.Peers = [1];
+            await AssertUsesAsync([1], seconds: 6);
+        });
+
+    [Fact]
+    public void Separate_elections_do_not_add_up_to_a_move() =>
+        Run(async () =>
+        {
+            var own = await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1]);
+            await StartServerAsync(2, Other, 2);
+            for (var election = 0; election < 3; election++)
             {
-                await AssertUsesAsync([1]);
+                own.Peers = [];
+                await AssertUsesAsync([1], seconds: 20);
+                own.Peers = [1];
+                await AssertUsesAsync([1], seconds: 10);
+            }
+        });
+
+    /// <summary>A recovery with peers.json stops every server.</summary>
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 2)]
+    public void Agent_returns_after_its_last_server_has_stopped_unless_that_server_was_forced_to_leave(
+        bool isForced,
+        int expected
+    ) =>
+        Run(async () =>
+        {
+            var own = await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1]);
+            await StartServerAsync(2, Other, 2);
+            own.Peers = [];
+            await AssertUsesAsync([2]);
+            await own.Member.StopAsync();
+            await AssertUsesAsync([2]);
+            if (isForced)
+            {
+                await Client.Pool.ForceLeaveAsync(own.Member.Name, prune: false, default);
+                await AssertUsesAsync([2]);
             }
 
-            await server.Pool.SetTagsAsync(new Dictionary<string, string>(tags) { ["build"] = New }, default);
-            await _world.PassAsync(TimeSpan.FromSeconds(5));
-            await ListUsedAsync();
-            await server.Pool.SetTagsAsync(tags, default);
-
-            await AssertUsesAsync([1]);
+            await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([expected]);
         });
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Agent_moves_to_an_older_cluster_only_when_its_file_is_deleted(bool isConsul) =>
-        _world.Run(async _ =>
+    [Fact]
+    public void Server_that_responds_is_alive_although_gossip_reports_it_as_failed() =>
+        Run(async () =>
         {
-            await StartServerAsync(1, isConsul ? Consul : Old, 1);
-            var recovered = await StartServerAsync(2, New, 2);
-            await AssertUsesAsync([2]);
-            await recovered.StopAsync();
-            await AssertUsesAsync([2]);
+            var own = await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1]);
+            await StartServerAsync(2, Other, 2);
 
+            _world.Network.GetSide = it => it.Equals(own.Member.Address.Address) ? 1 : 0;
+            await AssertUsesAsync([2], seconds: 90);
+            _world.Network.GetSide = static _ => 0;
+
+            await AssertUsesAsync([1], seconds: 120);
+        });
+
+    /// <summary>Bug: new agents chose the newest cluster, which was a server that had been installed again.</summary>
+    [Theory]
+    [InlineData(3, 5, 1)]
+    [InlineData(1, 5, 2)]
+    [InlineData(1, 500, 1)]
+    public void New_agent_chooses_the_most_voters_and_then_the_highest_index(int voters, ulong index, int expected) =>
+        Run(async () =>
+        {
+            var first = await StartServerAsync(1, Own, 1, 7, 8);
+            (first.Voters, first.Index) = (voters, index);
+            (await StartServerAsync(2, Other, 2)).Index = 100;
+            (await StartServerAsync(3, Third)).Voters = 5;
+            await _world.PassAsync(TimeSpan.FromSeconds(5));
+            await _stopChoice!(); // The first server has started the agent.
             _disk.Delete("raft-cluster");
-            Assert.Contains(1, await ListUsedAsync());
+
+            _choice = CreateChoice();
+            Assert.Empty(ListUsed());
+            StartChoice();
+            await AssertUsesAsync([expected], seconds: 1);
+        });
+
+    [Fact]
+    public void Agent_with_a_damaged_file_chooses_as_a_new_agent() =>
+        Run(async () =>
+        {
+            await ReplacedFile.WriteAsync(_disk, "raft-cluster", "damaged"u8.ToArray());
+            await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1], seconds: 1);
+        });
+
+    /// <summary>Bug: after one forged gossip message, the agent rejected its real cluster for good.</summary>
+    [Fact]
+    public void Agent_recovers_from_a_forged_cluster_ID() =>
+        Run(async () =>
+        {
+            var server = await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1]);
+            await server.Member.Pool.ChangeTagAsync("build", static _ => Other, default);
+            await _world.PassAsync(TimeSpan.FromSeconds(5));
+            await server.Member.Pool.ChangeTagAsync("build", static _ => Own, default);
+
+            await AssertUsesAsync([1], seconds: 5);
         });
 
     /// <summary>Bug: a forgotten Consul server, alive or failed, made every agent reject writes with a TTL.</summary>
     [Fact]
     public void Server_that_the_leader_rejects_is_ignored() =>
-        _world.Run(async _ =>
+        Run(async () =>
         {
-            await StartServerAsync(1, New, 1);
+            await StartServerAsync(1, Own, 1);
             var stray = await StartServerAsync(2, Consul);
             await AssertUsesAsync([1]);
-            await stray.StopAsync();
+            await stray.Member.StopAsync();
             await AssertUsesAsync([1]);
+            Assert.False(_choice!.Uses(stray.Announced)); // The first server has started the agent.
         });
 
     [Fact]
     public void Agent_follows_its_cluster_back_to_Consul() =>
-        _world.Run(async _ =>
+        Run(async () =>
         {
-            var praetor = await StartServerAsync(1, New, 1, 2);
+            var praetor = await StartServerAsync(1, Own, 1, 2);
             var consul = await StartServerAsync(2, Consul, 1, 2);
             await AssertUsesAsync([1, 2]);
 
-            await praetor.StopAsync();
-            _peers[praetor.Name] = [];
-            _peers[consul.Name] = [2, 3];
+            await praetor.Member.StopAsync();
+            consul.Peers = [2, 3];
             await StartServerAsync(3, Consul, 2, 3);
-            await AssertUsesAsync([1, 2, 3]);
+            await AssertUsesAsync([2, 3]);
+            Assert.Equal(0, _moves);
         });
 
     [Fact]
-    public void Agent_stays_with_a_working_cluster_that_has_no_ID() =>
-        _world.Run(async _ =>
+    public void Agent_adopts_the_ID_that_its_cluster_gets_after_a_migration() =>
+        Run(async () =>
         {
-            var own = await StartServerAsync(1, Consul, 1);
+            var consul = await StartServerAsync(1, Consul, 1);
             await AssertUsesAsync([1]);
-            var rehearsal = await StartServerAsync(2, New, 2);
-            await AssertUsesAsync([1]);
+            consul.Peers = [1, 2];
+            var praetor = await StartServerAsync(2, Release.BuildTag, 1, 2);
+            await AssertUsesAsync([1, 2]);
 
-            _peers[own.Name] = [];
-            await AssertUsesAsync([1]);
-
-            _peers[rehearsal.Name] = [];
-            await own.StopAsync();
-            await AssertUsesAsync([1]);
+            (consul.Peers, praetor.Peers) = ([], [2]);
+            await praetor.Member.Pool.ChangeTagAsync("build", static _ => Own, default);
+            await AssertUsesAsync([2], seconds: 5);
+            Assert.Equal(0, _moves);
         });
 
     [Fact]
@@ -157,23 +271,44 @@ public sealed class ClusterChoiceTests : IRemoteServers
     )
     {
         _calls++;
-        if (new RaftStatsReply { RaftClusterID = _clusterIds[server.Name] } is TReply stats)
+        var called = _servers.Values.Single(it => it.Announced.Name == server.Name);
+        if (
+            Client.FindStatus(called.Member) != MemberStatus.Alive
+            && _world.Network.GetSide(called.Member.Address.Address) == 0
+        )
         {
-            return new(RpcResult.Success(stats));
+            return new(new RpcError(RpcErrorCode.ServerUnreachable, "connection refused"));
         }
 
-        var peers = _peers[server.Name]
-            .Select(it => method.Name == StatusMethods.RaftServerIds.Name ? $"id-{it}" : $"10.0.0.{it}:8300")
+        var peers = called
+            .Peers.Select(it => method.Name == StatusMethods.RaftServerIds.Name ? $"id-{it}" : $"10.0.0.{it}:8300")
             .ToList();
-        object reply = method.Name == StatusMethods.Leader.Name ? peers.FirstOrDefault("") : peers;
+        object reply = method.Name switch
+        {
+            "Status.Leader" => peers.FirstOrDefault(""),
+            "Status.RaftStats" => new RaftStatsReply
+            {
+                ID = called.Announced.Id,
+                Voters = called.Voters,
+                LastIndex = called.Index,
+            },
+            _ => peers,
+        };
         return new(RpcResult.Success((TReply)reply));
     }
 
     private static string BuildTag(char digit) =>
         MemberVersion.AddRaftClusterId(Release.BuildTag, RaftClusterId.Parse(new(digit, RaftClusterId.Length))!)!; // Both are valid.
 
+    private void Run(Func<Task> test) =>
+        _world.Run(async _ =>
+        {
+            await test();
+            await (_stopChoice?.Invoke() ?? Task.CompletedTask);
+        });
+
     /// <param name="peers">A server without peers has no leader.</param>
-    private async Task<PoolMember> StartServerAsync(int number, string build, params int[] peers)
+    private async Task<Server> StartServerAsync(int number, string build, params int[] peers)
     {
         var tags = new Dictionary<string, string>
         {
@@ -183,31 +318,77 @@ public sealed class ClusterChoiceTests : IRemoteServers
             ["id"] = $"id-{number}",
             ["build"] = build,
         };
-        var server = _world.Start(number, options => options with { Member = options.Member with { Tags = tags } });
-        _peers[server.Name] = peers;
-        _clusterIds[server.Name] = MemberVersion.FindRaftClusterId(tags)?.Text ?? "";
-        await Client.JoinAsync(server);
+        var member = _world.Start(number, options => options with { Member = options.Member with { Tags = tags } });
+        var announced = ServerMember.From(member.Name, member.Address.Address, tags)!; // The tags are a server's.
+        var server = _servers[number] = new Server(member, announced) { Peers = peers };
+        await Client.JoinAsync(member);
         return server;
     }
 
-    private async Task AssertUsesAsync(List<int> servers) => Assert.Equal(servers, await ListUsedAsync());
+    private PoolMember StartClient()
+    {
+        _client = _world.Start(20);
+        var events = new PoolEventLoop(
+            _client.Pool,
+            it => _choice?.MemberChanged(it.Who),
+            static () => { },
+            static _ => { }
+        );
+        _client.Run("events", events.RunAsync);
+        _choice = CreateChoice();
+        StartChoice();
+        return _client;
+    }
 
-    /// <summary>Runs the agent for a minute, and lists the servers that it uses, including failed ones.</summary>
-    private async Task<List<int>> ListUsedAsync()
+    private ClusterChoice CreateChoice()
     {
         var choice = new ClusterChoice(Client.Pool, this, _disk, _world.World, NullLogger<ClusterChoice>.Instance);
         choice.Load();
+        return choice;
+    }
 
-        using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(1), _world.World);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => choice.RunAsync(static () => { }, stop.Token));
-        return
+    private void StartChoice()
+    {
+        var stop = new CancellationTokenSource();
+        var running = _choice!.RunAsync(static () => { }, () => _moves++, stop.Token); // The caller has created it.
+        _stopChoice = async () =>
+        {
+            stop.Cancel();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+            stop.Dispose();
+        };
+    }
+
+    private async Task RestartAgentAsync()
+    {
+        await _stopChoice!(); // The first server has started the agent.
+        _choice = CreateChoice();
+        StartChoice();
+    }
+
+    private async Task AssertUsesAsync(List<int> servers, int seconds = 60)
+    {
+        await _world.PassAsync(TimeSpan.FromSeconds(seconds));
+        Assert.Equal(servers, ListUsed());
+    }
+
+    /// <summary>Lists the live servers that the agent uses.</summary>
+    private List<int> ListUsed() =>
         [
-            .. Client
-                .Pool.View.Members.Where(it =>
-                    ServerMember.From(it.Name, it.Address, it.Tags) is { } server && choice.Uses(server)
-                )
-                .Select(static it => (int)it.Address.GetAddressBytes()[^1])
-                .Order(),
+            .. from it in Client.Pool.View.Members
+            where it.Status == MemberStatus.Alive
+            where ServerMember.From(it.Name, it.Address, it.Tags) is { } server && _choice?.Uses(server) == true
+            let number = (int)it.Address.GetAddressBytes()[^1]
+            orderby number
+            select number,
         ];
+
+    private sealed record Server(PoolMember Member, ServerMember Announced)
+    {
+        public int[] Peers { get; set; } = [];
+
+        public int Voters { get; set; } = 1;
+
+        public ulong Index { get; set; }
     }
 }

@@ -18,12 +18,14 @@ internal sealed class CoreBench
     /// </param>
     /// <param name="vote">The vote on disk.</param>
     /// <param name="trailing">How many entries stay behind a snapshot.</param>
+    /// <param name="waitsForLeader">Whether the server has join addresses.</param>
     public CoreBench(
         string voters = "abc",
         ulong term = 1,
         ulong[]? entryTerms = null,
         string? vote = null,
-        int trailing = 10240
+        int trailing = 10240,
+        bool waitsForLeader = false
     )
     {
         entryTerms ??= [1];
@@ -34,7 +36,12 @@ internal sealed class CoreBench
             .Select((entryTerm, at) => (First: new LogIndex((ulong)at + 1), Term: new Term(entryTerm)))
             .DistinctBy(entry => entry.Term);
         Core = new RaftCore(
-            new CoreOptions { LocalId = Me, TrailingLogs = trailing },
+            new CoreOptions
+            {
+                LocalId = Me,
+                TrailingLogs = trailing,
+                WaitsForLeader = waitsForLeader,
+            },
             new RecoveredLog
             {
                 State = new HardState(new Term(term), vote is null ? null : new ServerId(vote)),

@@ -121,7 +121,6 @@ public sealed class LogMemoryTests
         {
             LocalId = self.Id,
             LocalAddress = self.Address,
-            BootstrapConfiguration = new ServerConfiguration([self]),
             MemoryBytes = MemoryBytes,
         };
         var seams = new RaftSeams
@@ -139,7 +138,7 @@ public sealed class LogMemoryTests
                 await using var node = new RaftNode(options, seams);
                 using var stop = new CancellationTokenSource();
                 await node.StartAsync(CancellationToken.None);
-                var running = node.RunAsync(stop.Token);
+                var running = node.BootstrapAndRunAsync(stop.Token);
                 Assert.True((await node.LeadershipChanges.ReadAsync(CancellationToken.None)).IsLeader);
                 disk.SyncTakes = TimeSpan.FromSeconds(10);
                 await test(node, stop);

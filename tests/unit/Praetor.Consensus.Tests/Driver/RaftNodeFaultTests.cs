@@ -1,8 +1,10 @@
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
+using Praetor.Consensus.Tests.Log;
 using Praetor.Foundation.Storage;
 using Praetor.TestKit;
 using Praetor.TestKit.Consensus;
@@ -122,7 +124,7 @@ public sealed class RaftNodeFaultTests
                 await using var node = NewNode(world, disk, machine);
                 await node.StartAsync(CancellationToken.None);
                 using var stop = new CancellationTokenSource();
-                var running = node.RunAsync(stop.Token);
+                var running = node.BootstrapAndRunAsync(stop.Token);
                 await Task.Delay(TimeSpan.FromSeconds(30), world);
                 Assert.False(running.IsCompleted);
                 Assert.False(node.ServesNewest);
@@ -261,7 +263,7 @@ public sealed class RaftNodeFaultTests
         world.Run(
             async () =>
             {
-                await using var node = NewNode(world, new MemoryDisk(), new ListMachine(), raftPeers, log);
+                await using var node = NewNode(world, await CreateDiskAsync(raftPeers), new ListMachine(), log);
                 await node.StartAsync(CancellationToken.None);
             },
             TimeSpan.FromMinutes(1)
@@ -282,13 +284,29 @@ public sealed class RaftNodeFaultTests
             world.Run(
                 async () =>
                 {
-                    await using var node = NewNode(world, new MemoryDisk(), new ListMachine(), raftPeers);
+                    await using var node = NewNode(world, await CreateDiskAsync(raftPeers), new ListMachine());
                     await node.StartAsync(CancellationToken.None);
                 },
                 TimeSpan.FromMinutes(1)
             )
         );
+        Assert.Contains("If this host is a clone", failure.Message, StringComparison.Ordinal);
         Assert.Contains("Start this server with -node-id before", failure.Message, StringComparison.Ordinal);
+    }
+
+    private static async Task<MemoryDisk> CreateDiskAsync(ServerConfiguration raftPeers)
+    {
+        var disk = new MemoryDisk();
+        var options = new RaftDiskOptions
+        {
+            DirectoryPath = "raft",
+            SegmentBytes = 2000,
+            SnapshotsRetained = 2,
+            Salt = 1,
+        };
+        using var opened = await RaftDisk.OpenAsync(disk, options);
+        await opened.AppendAsync(ConfigurationCodec.FirstEntry(raftPeers));
+        return disk;
     }
 
     private static async Task LiveAsync(SimWorld world, SimDisk disk, SortedDictionary<ulong, string> told)
@@ -354,7 +372,7 @@ public sealed class RaftNodeFaultTests
     private static async Task<Task> RunAsync(RaftNode node, CancellationToken stopping = default)
     {
         await node.StartAsync(CancellationToken.None);
-        var running = node.RunAsync(stopping);
+        var running = node.BootstrapAndRunAsync(stopping);
         while (!(await node.LeadershipChanges.ReadAsync(CancellationToken.None)).IsLeader)
         {
             // The level says when.
@@ -373,13 +391,7 @@ public sealed class RaftNodeFaultTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
-    private static RaftNode NewNode(
-        SimWorld world,
-        IDisk disk,
-        ListMachine machine,
-        ServerConfiguration? bootstrap = null,
-        ILoggerFactory? loggers = null
-    ) =>
+    private static RaftNode NewNode(SimWorld world, IDisk disk, ListMachine machine, ILoggerFactory? loggers = null) =>
         new(
             new RaftOptions
             {
@@ -387,8 +399,6 @@ public sealed class RaftNodeFaultTests
                 LocalAddress = "127.0.0.1:8300",
                 SegmentBytes = 2000,
                 TrailingLogs = 20,
-                BootstrapConfiguration =
-                    bootstrap ?? new ServerConfiguration([new RaftServer(One, "127.0.0.1:8300", Suffrage.Voter)]),
             },
             new RaftSeams
             {

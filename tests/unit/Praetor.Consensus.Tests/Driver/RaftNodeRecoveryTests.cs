@@ -49,7 +49,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
                     {
                         await node.StartAsync(CancellationToken.None);
                         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(5), _world);
-                        await node.RunAsync(stop.Token);
+                        await node.BootstrapAndRunAsync(stop.Token);
                     });
                 },
                 TimeSpan.FromHours(1)
@@ -351,7 +351,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
                 await using var node = NewNode(machine);
                 using var stop = new CancellationTokenSource();
                 await node.StartAsync(CancellationToken.None);
-                var running = node.RunAsync(stop.Token);
+                var running = node.BootstrapAndRunAsync(stop.Token);
                 while (!(await node.LeadershipChanges.ReadAsync(CancellationToken.None)).IsLeader)
                 {
                     // The level says when.
@@ -433,9 +433,6 @@ public sealed class RaftNodeRecoveryTests : IDisposable
                 LocalId = One,
                 LocalAddress = "127.0.0.1:8300",
                 SegmentBytes = 6000,
-                BootstrapConfiguration = new ServerConfiguration([
-                    new RaftServer(One, "127.0.0.1:8300", Suffrage.Voter),
-                ]),
             },
             new RaftSeams
             {

@@ -279,7 +279,7 @@ public sealed class RaftNodeTests
                 Assert.Equal(ProposeStatus.NotLeader, (await ProposeAsync(node, "a")).Status);
                 Assert.Equal(ReadStatus.NotLeader, (await node.ReadIndexAsync(CancellationToken.None)).Status);
             },
-            options => options with { BootstrapConfiguration = null }
+            bootstraps: false
         );
     }
 
@@ -406,8 +406,8 @@ public sealed class RaftNodeTests
             .Select(entry => entry.AppendedAt)
             .ToList();
         Assert.Equal(GoTime.Zero, times[0]);
-        Assert.Equal(DateTimeOffset.UnixEpoch, times[1].ToDateTimeOffset());
-        Assert.Equal(DateTimeOffset.UnixEpoch.AddSeconds(5), times[2].ToDateTimeOffset());
+        Assert.Equal(DateTimeOffset.UnixEpoch, times[1].ToDateTimeOffset(), TimeSpan.FromMilliseconds(100));
+        Assert.Equal(times[1].ToDateTimeOffset().AddSeconds(5), times[2].ToDateTimeOffset());
     }
 
     private static RaftOptions Small(RaftOptions options) =>
@@ -453,15 +453,11 @@ public sealed class RaftNodeTests
     private void Run(
         Func<RaftNode, Task> test,
         Func<RaftOptions, RaftOptions>? change = null,
-        Func<Task>? afterwards = null
+        Func<Task>? afterwards = null,
+        bool bootstraps = true
     )
     {
-        var options = new RaftOptions
-        {
-            LocalId = One,
-            LocalAddress = "127.0.0.1:8300",
-            BootstrapConfiguration = new ServerConfiguration([new RaftServer(One, "127.0.0.1:8300", Suffrage.Voter)]),
-        };
+        var options = new RaftOptions { LocalId = One, LocalAddress = "127.0.0.1:8300" };
         _world.Run(
             async () =>
             {
@@ -479,7 +475,7 @@ public sealed class RaftNodeTests
                 );
                 await node.StartAsync(CancellationToken.None);
                 using var stop = new CancellationTokenSource();
-                var running = node.RunAsync(stop.Token);
+                var running = bootstraps ? node.BootstrapAndRunAsync(stop.Token) : node.RunAsync(stop.Token);
                 await test(node);
                 stop.Cancel();
                 await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);

@@ -75,7 +75,7 @@ public sealed class RealWorldTests : IDisposable
         await using var node = NewNode(machine);
         await node.StartAsync(CancellationToken.None);
         using var stop = new CancellationTokenSource();
-        var running = node.RunAsync(stop.Token);
+        var running = node.BootstrapAndRunAsync(stop.Token);
         while (!(await node.LeadershipChanges.ReadAsync()).IsLeader)
         {
             // The level says when.
@@ -93,9 +93,6 @@ public sealed class RealWorldTests : IDisposable
                 LocalId = One,
                 LocalAddress = "127.0.0.1:8300",
                 SegmentBytes = 20_000,
-                BootstrapConfiguration = new ServerConfiguration([
-                    new RaftServer(One, "127.0.0.1:8300", Suffrage.Voter),
-                ]),
             },
             new RaftSeams
             {

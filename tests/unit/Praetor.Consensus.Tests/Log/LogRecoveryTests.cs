@@ -44,31 +44,6 @@ public sealed class LogRecoveryTests
         Assert.Equal(mark.Index, second.Recovered.Tail.Last);
     }
 
-    /// <summary>
-    /// Bug: entry 2 was written behind the zeros reserved after the bootstrap entry, and the next start found the log
-    /// corrupt.
-    /// </summary>
-    [Fact]
-    public async Task Entries_that_follow_the_bootstrap_entry_are_found_at_the_next_start()
-    {
-        var disk = new SimDisk(new Random(1)) { KeepsReservedSpace = true };
-        var options = new RaftDiskOptions
-        {
-            DirectoryPath = DirectoryPath,
-            SegmentBytes = 1 << 20,
-            SnapshotsRetained = 2,
-            Salt = 0x5a17,
-            BootstrapConfiguration = new([new(new ServerId("a"), "a:8300", Suffrage.Voter)]),
-        };
-        using (var first = await RaftDisk.OpenAsync(disk, options))
-        {
-            await first.AppendAsync(Entry(2, data: "kept"));
-        }
-
-        using var second = await RaftDisk.OpenAsync(disk, options);
-        Assert.Equal("kept", second.ReadAll()[1].Text());
-    }
-
     [Fact]
     public async Task A_tail_torn_at_any_byte_is_cut_after_the_last_good_record()
     {

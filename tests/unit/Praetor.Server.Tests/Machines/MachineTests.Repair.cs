@@ -122,28 +122,22 @@ public sealed partial class MachineTests
     }
 
     [Theory]
-    [InlineData(true, '0', false)]
-    [InlineData(true, 'f', false)]
-    [InlineData(false, '0', true)]
-    [InlineData(false, 'f', false)]
-    public async Task Repair_moves_only_a_client_agent_and_only_to_a_newer_Raft_cluster(
-        bool isServer,
-        char digit,
-        bool moves
-    )
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Repair_rejects_a_server_of_another_Raft_cluster_but_no_client_agent(bool isServer)
     {
         await _server.AwaitRaftClusterIdAsync();
         var token = isServer ? ForServers : ForClients;
         var node = new RepairedNode
         {
             AgentToken = (await JoinAsync(token, "web", isServer)).Value.AgentToken,
-            RaftClusterId = new string(digit, 32),
+            RaftClusterId = isServer ? new string('f', 32) : "",
         };
 
         foreach (var name in new[] { "web", "renamed" })
         {
             var error = (await RepairAsync(token, name, node, isServer)).Error;
-            Assert.Matches(moves ? "^$" : "belongs to the Raft cluster", error?.Text ?? "");
+            Assert.Matches(isServer ? "belongs to the Raft cluster" : "^$", error?.Text ?? "");
         }
     }
 

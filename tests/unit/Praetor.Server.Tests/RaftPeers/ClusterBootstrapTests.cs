@@ -80,6 +80,38 @@ public sealed class ClusterBootstrapTests
         Assert.Empty(server.Raft.Configuration.Servers);
     }
 
+    /// <summary>Bug: a bootstrap server that was installed again started a second cluster, and a lock had two holders.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Bootstrap_server_starts_a_cluster_only_if_its_search_has_found_none(bool hasOtherPeers)
+    {
+        await using var cluster = new ServerCluster();
+        var (polls, isSearching) = (0, true);
+        var server = await cluster.StartAsync(
+            new ClusterServerOptions("a", 8401)
+            {
+                IsBootstrap = true,
+                HasSearched = () => Interlocked.Increment(ref polls) > 0 && !Volatile.Read(ref isSearching),
+            }
+        );
+        cluster.AddElsewhere(new ClusterServerOptions("b", 8402), hasOtherPeers ? ["127.0.0.1:8402"] : []);
+        await cluster.UntilAsync("the server waits", () => server.MemberCount == 2 && Volatile.Read(ref polls) > 2);
+        Assert.Empty(server.Raft.Configuration.Servers);
+
+        Volatile.Write(ref isSearching, false);
+
+        await cluster.UntilAsync(
+            "the server has decided",
+            () =>
+                server.Raft.IsReadyLeader
+                || cluster.Log.Lines.Any(static it =>
+                    it.Text.StartsWith("Existing Raft peers", StringComparison.Ordinal)
+                )
+        );
+        Assert.Equal(hasOtherPeers, server.Raft.Configuration.Servers.Count == 0);
+    }
+
     [Fact]
     public async Task Servers_that_expect_different_numbers_do_not_bootstrap()
     {

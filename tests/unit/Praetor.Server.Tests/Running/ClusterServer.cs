@@ -33,6 +33,8 @@ internal sealed record ClusterServerOptions(string Name, int Port)
 
     public bool IsReadReplica { get; init; }
 
+    public Func<bool> HasSearched { get; init; } = static () => true;
+
     public IDisk Disk { get; init; } = new MemoryDisk();
 
     public string Address => $"127.0.0.1:{Port}";
@@ -93,7 +95,7 @@ internal sealed class ClusterServer : IAsyncDisposable
             {
                 NodeName = options.Name,
                 Datacenter = "dc1",
-                BootstrapExpect = options.Expect,
+                BootstrapExpect = options.IsBootstrap ? 1 : options.Expect,
             },
             new RaftOptions
             {
@@ -102,14 +104,12 @@ internal sealed class ClusterServer : IAsyncDisposable
                 HeartbeatInterval = TimeSpan.FromMilliseconds(50),
                 ElectionTimeout = TimeSpan.FromSeconds(2),
                 LeaderLease = TimeSpan.FromMilliseconds(1500),
-                BootstrapConfiguration = options.IsBootstrap
-                    ? new ServerConfiguration([new RaftServer(options.Id, options.Address, Suffrage.Voter)])
-                    : null,
             },
             new ServerSeams
             {
                 Disk = options.Disk,
                 Lan = _lan,
+                HasSearched = options.HasSearched,
                 Time = TimeProvider.System,
                 Random = new Random(options.Port),
                 Ids = new RandomIdSource(),

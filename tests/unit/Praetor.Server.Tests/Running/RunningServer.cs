@@ -58,15 +58,11 @@ internal sealed class RunningServer : IAsyncDisposable
         Lan = lan ?? LonePool.Create("alpha", Tags("dc1"), time);
         _wan = wan;
         _server = new PraetorServer(
-            settings,
-            new RaftOptions
+            settings with
             {
-                LocalId = Id,
-                LocalAddress = "127.0.0.1:8300",
-                BootstrapConfiguration = new ServerConfiguration([
-                    new RaftServer(Id, "127.0.0.1:8300", Suffrage.Voter),
-                ]),
+                BootstrapExpect = 1,
             },
+            new RaftOptions { LocalId = Id, LocalAddress = "127.0.0.1:8300" },
             (changed ?? (static it => it))(
                 new ServerSeams
                 {
