@@ -211,7 +211,6 @@ stage_walkthroughs() {
   eng/setup.sh go clients other-tools mesh s3 firewalls clocks packages
   use_go_partner
   use_native_executable
-  use_earlier_executable
   for walk in tests/end-to-end/walkthroughs/*.sh; do
     [ "${walk##*/}" != lib.sh ] || continue
     echo "= ${walk##*/}"
@@ -346,20 +345,6 @@ use_native_executable() {
   [ -z "${PRAETOR_BINARY:-}" ] || return 0
   once publish
   export PRAETOR_BINARY=$PWD/artifacts/publish/praetor
-}
-
-# The upgrade test starts from the last build that stored no cluster version.
-use_earlier_executable() {
-  [ -z "${PRAETOR_FROM:-}" ] || return 0
-  local commit=33cb9b27 sources
-  export PRAETOR_FROM=$PWD/artifacts/earlier/$commit/praetor
-  [ ! -e "$PRAETOR_FROM" ] || return 0
-  sources=$(mktemp -d)
-  git archive "$commit" | tar -x -C "$sources"
-  # That commit accepts only one version of the SDK.
-  cp global.json "$sources/"
-  "$sources/eng/publish.sh" "${PRAETOR_FROM%/*}"
-  rm -rf "$sources"
 }
 
 use_go_partner() {

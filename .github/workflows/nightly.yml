@@ -34,8 +34,6 @@ jobs:
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0 # The upgrade test builds an earlier commit.
       - uses: ./.github/actions/prepare
       - run: eng/test.sh full ${{ matrix.stages }}
         env:

@@ -55,7 +55,7 @@ read -r writes retried lost <"$work/load"
 echo "$writes writes in $((SECONDS - began)) s of upgrade; $retried were tried twice, $lost failed twice"
 [ "$lost" -eq 0 ] && [ "$writes" -gt 0 ]
 eventually "every acknowledged write is there" count "$writes" '^load/[0-9]+$' on u1 consul kv get -keys load/
-eventually "the mesh has a CA, also if the older binary had none" on u4 curl -fs -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" http://127.0.0.1:8500/v1/agent/connect/ca/leaf/web
+eventually "the mesh has a CA" on u4 curl -fs -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" http://127.0.0.1:8500/v1/agent/connect/ca/leaf/web
 eventually "the field from before the upgrade is there" output MaxRequestHeadersKB on u1 consul config read -kind service-defaults -name before
 eventually "the cluster has a version" output '^Cluster version: [1-9]' on u4 consul operator cluster-version
 eventually "the servers have equal state hashes" on u4 consul operator state-hash

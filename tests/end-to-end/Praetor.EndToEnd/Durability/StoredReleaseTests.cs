@@ -13,19 +13,33 @@ namespace Praetor.EndToEnd.Durability;
 public sealed class StoredReleaseTests
 {
     private const string StoredToken = "00000000-0000-4000-8000-000000000001";
+    private const string DataArchive = "data.tar.gz";
+    private const string SnapshotArchive = "state.snap";
 
     private static readonly string Releases = Path.Combine(Repository.Root, "tests/recordings/releases");
 
-    public static TheoryData<string> Versions =>
-        [.. new DirectoryInfo(Releases).GetDirectories().Select(static it => it.Name)];
+    /// <summary>The paths of the data directories and the snapshots, such as <c>1.0.0/state.snap</c>.</summary>
+    public static TheoryData<string> Archives =>
+        [
+            .. Directory
+                .EnumerateFiles(Releases, "*", SearchOption.AllDirectories)
+                .Where(static it => Path.GetFileName(it) is DataArchive or SnapshotArchive)
+                .Select(static it => Path.GetRelativePath(Releases, it)),
+        ];
 
     [Theory]
-    [MemberData(nameof(Versions))]
-    public async Task Server_starts_from_the_data_directory_of_a_release(string version)
+    [MemberData(nameof(Archives))]
+    public Task Server_reads_the_stored_data_of_a_release(string archive)
+    {
+        var version = archive.Split(Path.DirectorySeparatorChar)[0];
+        return Path.GetFileName(archive) == DataArchive ? StartFromDataAsync(version) : RestoreSnapshotAsync(version);
+    }
+
+    private static async Task StartFromDataAsync(string version)
     {
         await using var server = Server(tokens: []);
         Directory.CreateDirectory(server.DataDir);
-        await using var file = File.OpenRead(Path.Combine(Releases, version, "data.tar.gz"));
+        await using var file = File.OpenRead(Path.Combine(Releases, version, DataArchive));
         await using var archive = new GZipStream(file, CompressionMode.Decompress);
         await TarFile.ExtractToDirectoryAsync(archive, server.DataDir, overwriteFiles: false);
 
@@ -34,9 +48,7 @@ public sealed class StoredReleaseTests
         await AssertReadsAsync(server, Path.Combine(Releases, version, "data-responses.json"));
     }
 
-    [Theory]
-    [MemberData(nameof(Versions))]
-    public async Task Server_restores_the_snapshot_of_a_release(string version)
+    private static async Task RestoreSnapshotAsync(string version)
     {
         await using var server = Server(tokens: new() { ["initial_management"] = StoredToken });
         await server.StartAsync();
@@ -46,7 +58,7 @@ public sealed class StoredReleaseTests
             static _ => true
         );
         using var snapshot = new ByteArrayContent(
-            await File.ReadAllBytesAsync(Path.Combine(Releases, version, "state.snap"))
+            await File.ReadAllBytesAsync(Path.Combine(Releases, version, SnapshotArchive))
         );
 
         using var response = await server.Http.PutAsync("/v1/snapshot", snapshot);
