@@ -15,7 +15,7 @@ public static class Release
     /// <summary>The prefix of <see cref="Revision"/>, by which servers recognize other Praetor servers.</summary>
     public const string RevisionPrefix = "praetor-";
 
-    /// <summary>Praetor's own version in the form of Semantic Versioning, such as <c>1.0.0-rc.1</c>.</summary>
+    /// <summary>Praetor's own version in the form of Semantic Versioning, such as <c>1.2.0</c>.</summary>
     public static string Version { get; } = ReadVersion();
 
     /// <summary>Praetor's version as it is reported where Consul reports its revision.</summary>

@@ -65,12 +65,11 @@ public static class MetricSurvey
 
         var calls = new DCSpecificRequest { Datacenter = status.Datacenter, Token = token };
         var listed = await server.CallAsync(TopologyMethods.ListCallTotals, calls, cancellationToken);
-        if (!listed.TryGet(out var totals, out error) && !error.IsUnknownMethod)
+        if (!listed.TryGet(out var totals, out error))
         {
             return error;
         }
 
-        // A leader of 1.0.0-rc.2 has no totals. The alert rules then use its findings.
-        return StatusMetrics.Format(status, catalog.Summary, totals ?? CallTotalsReply.Empty);
+        return StatusMetrics.Format(status, catalog.Summary, totals);
     }
 }

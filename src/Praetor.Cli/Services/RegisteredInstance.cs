@@ -9,7 +9,7 @@ namespace Praetor.Cli.Services;
 /// <param name="Check">Null for an instance without a check.</param>
 internal sealed record RegisteredInstance(AgentService Service, AgentServiceProxy? Sidecar, HealthCheck? Check)
 {
-    // The metadata value without ACLs, and in the registrations of 1.0.0-rc.2.
+    // The metadata value without ACLs.
     private const string NoFingerprint = "true";
 
     /// <summary>
@@ -20,6 +20,5 @@ internal sealed record RegisteredInstance(AgentService Service, AgentServiceProx
         secret.Length == 0 ? NoFingerprint : UuidText.Derive($"registered/{secret}");
 
     public bool HasOtherToken(string secret) =>
-        Service.Meta?.GetValueOrDefault(NewService.MetaKey) is not NoFingerprint and var stored
-        && stored != DeriveFingerprint(secret);
+        Service.Meta?.GetValueOrDefault(NewService.MetaKey) != DeriveFingerprint(secret);
 }

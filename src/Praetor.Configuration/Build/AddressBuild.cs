@@ -110,7 +110,7 @@ internal sealed class AddressBuild(
         ];
         // Fall back to public addresses if the host has no private address.
         var found = usable.Exists(AddressBlocks.IsPrivate) ? usable.FindAll(AddressBlocks.IsPrivate) : usable;
-        // Consul would not start with a further address such as Tailscale's, but earlier versions of Praetor did.
+        // A further address such as Tailscale's does not make the choice ambiguous. Consul would not start with it.
         found = found.Exists(AddressBlocks.IsInRfc1918) ? found.FindAll(AddressBlocks.IsInRfc1918) : found;
         if (found.Count == 1)
         {

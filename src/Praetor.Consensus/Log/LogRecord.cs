@@ -97,7 +97,7 @@ internal static class LogRecord
 /// of the record's checksum. A stored value may contain a forged or copied log record, and the checksum keeps recovery
 /// from mistaking that value for a real record.
 /// </summary>
-/// <param name="Salt">Zero in segments of the format's first version, whose checksums are not bound to a place.</param>
+/// <param name="Salt">The salt in the segment's header.</param>
 /// <param name="Offset">In bytes from the start of the segment.</param>
 internal readonly record struct RecordPlace(uint Salt, int Offset)
 {
@@ -107,11 +107,6 @@ internal readonly record struct RecordPlace(uint Salt, int Offset)
     {
         get
         {
-            if (Salt == 0)
-            {
-                return 0;
-            }
-
             Span<byte> place = stackalloc byte[8];
             BinaryPrimitives.WriteUInt32LittleEndian(place, Salt);
             BinaryPrimitives.WriteInt32LittleEndian(place[4..], Offset);

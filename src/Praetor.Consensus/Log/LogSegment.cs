@@ -126,7 +126,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         }
     }
 
-    /// <summary>Covers the header except for the checksum itself. A salt of zero is left out.</summary>
+    /// <summary>Covers the header except for the checksum itself.</summary>
     private static uint ComputeChecksum(ReadOnlySpan<byte> head) =>
-        ReadSalt(head) == 0 ? Checksum.Compute(head[..24]) : Checksum.Compute([.. head[..24], .. head[28..HeadBytes]]);
+        Checksum.Compute([.. head[..24], .. head[28..HeadBytes]]);
 }

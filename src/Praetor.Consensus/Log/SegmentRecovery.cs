@@ -66,7 +66,8 @@ internal sealed record RecoveredSegments
 /// 2. In the last segment, damage is a gap if a later record shows that the bytes were durable. Otherwise it is a torn
 ///    write, which was never acknowledged.
 /// 3. A damaged header does not locate the next record, so recovery scans for it. A stored value cannot be mistaken for
-///    a record (see <see cref="RecordPlace"/>). Segments without a salt are not scanned.
+///    a record (see <see cref="RecordPlace"/>). A segment whose header is missing or zeroed is not scanned, because a
+///    client can forge records for the salt zero.
 /// </remarks>
 internal static class SegmentRecovery
 {

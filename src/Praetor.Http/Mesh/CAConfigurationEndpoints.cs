@@ -90,7 +90,7 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
         {
             error = new RpcError(
                 RpcErrorCode.UnknownMethod,
-                "the leader runs Consul or an older Praetor, and cannot generate a root key on request. "
+                "the leader runs Consul, and cannot generate a root key on request. "
                     + "Set a new PrivateKey with `praetor connect ca set-config`"
             );
         }

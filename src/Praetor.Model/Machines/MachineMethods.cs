@@ -23,8 +23,7 @@ public static class MachineMethods
     );
 
     /// <summary>
-    /// Gives a node that has joined before its current gossip keys, and a new agent token if it needs one. This is not
-    /// an option of <see cref="Join"/>, because an older leader would ignore the option and its restrictions.
+    /// Gives a node that has joined before its current gossip keys, and a new agent token if it needs one.
     /// </summary>
     public static readonly RpcMethod<MachineRequest, Admission> Repair = Family.Add<MachineRequest, Admission>(
         "Machine.Repair",

@@ -30,30 +30,22 @@ public static class MemberVersion
         tags.GetValueOrDefault("build", "").Split(':')[0];
 
     /// <summary>
-    /// Returns the highest cluster version that a member supports. See <see cref="Release.BuildTag"/>.
+    /// Returns the highest cluster version that a member supports. See <see cref="Release.BuildTag"/>. Consul announces
+    /// no cluster version.
     /// </summary>
-    public static int ReadClusterVersion(IReadOnlyDictionary<string, string> tags)
-    {
-        if (!IsPraetor(tags))
-        {
-            return ClusterVersions.Consul;
-        }
-
-        // Builds from before the cluster version announce none, but have the features of version 1.
-        return
-            tags["build"].Split(':') is [_, ['c', 'v', .. var number], ..]
-            && ushort.TryParse(number, CultureInfo.InvariantCulture, out var version)
+    public static int ReadClusterVersion(IReadOnlyDictionary<string, string> tags) =>
+        tags.GetValueOrDefault("build", "").Split(':') is [_, ['c', 'v', .. var number], ..]
+        && ushort.TryParse(number, CultureInfo.InvariantCulture, out var version)
             ? version
-            : ClusterVersions.V1;
-    }
+            : ClusterVersions.Consul;
 
     /// <summary>Returns the Raft cluster ID that a server announces in its tag <c>build</c>, or null.</summary>
     public static RaftClusterId? FindRaftClusterId(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Split(':') is [_, _, var id, _, ..] ? RaftClusterId.Parse(id) : null;
 
     /// <summary>
-    /// Inserts a Raft cluster ID into a <see cref="Release.BuildTag"/>. Earlier releases read only the first two parts
-    /// and the last part of the tag.
+    /// Inserts a Raft cluster ID into a <see cref="Release.BuildTag"/>. The revision stays the last part of the tag, where
+    /// <see cref="Describe"/> reads it.
     /// </summary>
     public static string? AddRaftClusterId(string? build, RaftClusterId id) =>
         build?.Split(':') is [var consul, var cluster, var revision] ? $"{consul}:{cluster}:{id}:{revision}" : build;

@@ -36,7 +36,7 @@ public sealed record ServerMember
     public int ClusterVersion { get; init; }
 
     /// <summary>
-    /// The ID of its Raft cluster. It is null in the WAN pool, for servers of Consul, and for a server that is starting
+    /// The ID of its Raft cluster. It is null in the WAN pool, for Consul's servers, and for a server that is starting
     /// or has not joined a cluster yet.
     /// </summary>
     public RaftClusterId? RaftClusterId { get; init; }

@@ -90,7 +90,7 @@ public static class TopologyMethods
         ReportedTraffic
     >("Praetor.ListTraffic", MethodTraits.Read);
 
-    /// <summary>The leader's counters of the reported traffic. Consul and 1.0.0-rc.2 lack this method.</summary>
+    /// <summary>The leader's counters of the reported traffic. Consul lacks this method.</summary>
     public static readonly RpcMethod<DCSpecificRequest, CallTotalsReply> ListCallTotals = Family.Add<
         DCSpecificRequest,
         CallTotalsReply

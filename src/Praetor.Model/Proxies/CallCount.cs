@@ -51,8 +51,8 @@ public sealed partial record CallCount
     public string LinkedService { get; init; } = "";
 
     /// <summary>
-    /// <c>passed</c>, <c>failed</c>, <c>denied</c> or <c>cancelled</c>. A leader of 1.0.0-rc.2 would take any other
-    /// value for a success, so the other <see cref="CallOutcomes"/> are in <see cref="Failure"/>.
+    /// <c>passed</c>, <c>failed</c>, <c>denied</c> or <c>cancelled</c>. The other <see cref="CallOutcomes"/> are
+    /// kinds of <c>failed</c>, and are in <see cref="Failure"/>.
     /// </summary>
     public string Outcome { get; init; } = "";
 
@@ -62,7 +62,7 @@ public sealed partial record CallCount
 
     /// <summary>
     /// When the proxy first reported this counter, in milliseconds since 1970 by the proxy's clock. A counter that
-    /// starts again from zero has another value. It is 0 if the proxy or its agent runs 1.0.0-rc.2.
+    /// starts again from zero has another value.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public long SinceMilliseconds { get; init; }
@@ -96,14 +96,11 @@ public sealed partial record CallCount
     /// <summary>Returns one of <see cref="CallOutcomes"/>, unless the proxy is newer or malicious.</summary>
     public string GetExactOutcome() => Failure.Length > 0 ? Failure : Outcome;
 
-    /// <summary>
-    /// An agent of 1.0.0-rc.2 drops the newer fields. A count without a service is then invalid, because a call without
-    /// a route would look like an error.
-    /// </summary>
+    /// <summary>Whether the fields are within their limits. Only an outbound count may lack a service.</summary>
     public bool IsValid() =>
         this is { Service: not "*", Total: > 0 and <= NumberMax, Rate: >= 0 and <= NumberMax, LastSeconds: >= 0 }
         && this is { Milliseconds: >= 0 and <= NumberMax, SinceMilliseconds: >= 0, TotalMicroseconds: >= 0 }
-        && (Service.Length > 0 || this is { IsInbound: false, SinceMilliseconds: > 0 })
+        && (Service.Length > 0 || !IsInbound)
         && (Buckets is null || (Buckets.Count == BucketSeconds.Length && Buckets.All(it => it >= 0 && it <= NumberMax)))
         && Service.Length + Subset.Length + LinkedService.Length <= ProxyTraffic.NamesLengthMax
         && LastError.Length <= ErrorLengthMax;

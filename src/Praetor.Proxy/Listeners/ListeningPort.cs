@@ -220,15 +220,7 @@ internal sealed class ListeningPort(
     private void BindPort(IPEndPoint port, out Socket listener)
     {
         var hasPredecessor = PortClaim.Exists(proxy, address);
-        // A predecessor of 1.0.0-rc.2 listens only on IPv4, and would keep all IPv4 connections from a dual-stack socket.
-        var followsIPv4 =
-            hasPredecessor && port.AddressFamily == AddressFamily.InterNetwork && ListAll().Contains(port);
-        listener = ListenSockets.Bind(
-            port,
-            SocketType.Stream,
-            hasPredecessor ? AllowSharing : null,
-            IsDualStack && !followsIPv4
-        );
+        listener = ListenSockets.Bind(port, SocketType.Stream, hasPredecessor ? AllowSharing : null, IsDualStack);
         _boundAddress = listener.LocalEndPoint;
         listener.Listen();
         AllowSharing(listener);

@@ -14,7 +14,7 @@ namespace Praetor.Server.ExternalChecks;
 /// </summary>
 /// <remarks>
 /// The check's status proves nothing, because consul-esm or a registration may have written it. The records are system
-/// metadata, which clients cannot write and which older servers store alike, so they need no cluster version.
+/// metadata, which clients cannot write and which Consul's servers store alike, so they need no cluster version.
 /// </remarks>
 internal static class PassRecords
 {

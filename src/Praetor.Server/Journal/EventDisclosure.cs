@@ -39,8 +39,6 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
     public JournalEvent Shown(JournalEvent it) =>
         it with
         {
-            // Version 1.0.0-rc.1 stored this action under another name.
-            Action = it.Action == "ordered" ? "requested" : it.Action,
             Author =
                 _readsAcl && it.AccessorID.Length > 0
                     ? ChangeEvents.Shortened(state.AclTokenByAccessor(it.AccessorID)?.Description ?? "")

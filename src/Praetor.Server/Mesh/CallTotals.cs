@@ -86,10 +86,7 @@ internal sealed class CallTotals(TimeProvider time)
         return new CallTotalsReply { Totals = ranked, Omitted = rows.Count - ranked.Count };
     }
 
-    /// <summary>
-    /// Two processes of a proxy report during a handover. If they run 1.0.0-rc.2, their counters have the same key, so
-    /// the larger counter is used.
-    /// </summary>
+    /// <summary>A proxy is not trusted, and may repeat a counter in its report. The largest reading is then used.</summary>
     private static Dictionary<CounterKey, Reading> Index(IEnumerable<ProxyStatus> proxies) =>
         (
             from proxy in proxies
@@ -112,8 +109,7 @@ internal sealed class CallTotals(TimeProvider time)
     /// adds nothing. A proxy normally shares its agent's clock, so the leader's clock does not matter.
     /// </summary>
     private static bool IsNew(Reading reading, TimeSpan tenure) =>
-        reading.Count.SinceMilliseconds > 0
-        && Math.Abs(reading.AgeMilliseconds) <= Math.Min(tenure.TotalMilliseconds, NewCounterAgeMax.TotalMilliseconds);
+        Math.Abs(reading.AgeMilliseconds) <= Math.Min(tenure.TotalMilliseconds, NewCounterAgeMax.TotalMilliseconds);
 
     private Row? FindRowLocked(RowKey key)
     {

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Praetor.Configuration.Tests;
 
-/// <summary>What Consul accepts or rejects, and an earlier version of Praetor did not.</summary>
+/// <summary>Edge cases of the configuration that Praetor must accept or reject as Consul does.</summary>
 public sealed class AcceptanceTests
 {
     private const string Bootstrap = "bootstrap = true: do not enable unless necessary";

@@ -23,7 +23,7 @@ export interface NodeRow {
   Address: string;
   Meta: Record<string, string> | null;
   HasAgent: boolean;
-  /** The product and version of the agent. A server of an earlier release omits it. */
+  /** The product and version of the agent. It is empty if the servers do not know it. */
   Version?: string;
   ServerPort: number;
   Instances: StateCounts;

@@ -13,5 +13,5 @@ export const determineRole = ({ Services, Checks }: NodeDump) =>
     hasAgent(Checks ?? []),
   );
 
-/** Older servers know only the version of Consul that an agent is, or is compatible with. */
+/** Consul's servers know only the version of Consul that an agent is, or is compatible with. */
 export const getVersion = ({ Version, Meta }: NodeRow) => Version || (Meta?.['consul-version'] ?? '');

@@ -22,8 +22,8 @@ internal sealed partial record AppendEntriesRequest : RpcHeader
     public ulong LeaderCommitIndex { get; init; }
 
     /// <summary>
-    /// The leader's real commit index, from which a follower learns that it lags. Consul and 1.0.0-rc.2 ignore this
-    /// field, and do not send it.
+    /// The leader's real commit index, from which a follower learns that it lags. Consul ignores this field, and does
+    /// not send it.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public ulong UncappedCommitIndex { get; init; }

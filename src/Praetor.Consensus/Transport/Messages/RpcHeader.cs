@@ -20,7 +20,7 @@ internal abstract record RpcHeader
     public byte[]? Address { get; init; }
 
     /// <summary>
-    /// The ID of the sender's cluster, or empty. Consul and 1.0.0-rc.2 ignore this field and the next two.
+    /// The ID of the sender's cluster, or empty. Consul ignores this field and the next two.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public string RaftClusterId { get; init; } = "";

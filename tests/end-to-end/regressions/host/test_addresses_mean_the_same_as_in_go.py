@@ -1,13 +1,12 @@
 """The built-in proxy listens, and a health check connects, where a Go program would."""
 
-import os
 import socket
 import subprocess
 
 from harness.agents import Agent
 from harness.files import write_file
 from harness.mesh import register_sidecar, start_proxy
-from harness.waiting import WAIT_SECONDS, wait_for_value, wait_until
+from harness.waiting import WAIT_SECONDS, wait_until
 
 MESH = {"connect": {"enabled": True}, "ports": {"grpc": 8502}}
 
@@ -81,13 +80,3 @@ def test_draining_proxy_leaves_a_wildcard_port_to_its_successor():
             wait_until(lambda: count_listeners() == 2, "both proxies listen")
             old.popen.terminate()
             wait_until(lambda: count_listeners() == 1, "the old proxy closes its port although a connection is open")
-
-
-def test_successor_of_an_ipv4_listener_shares_its_address():
-    """A proxy of 1.0.0-rc.2 listens only on IPv4, and recognizes only a successor with the same address."""
-    agent = Agent(config=MESH)
-    register_sidecar(agent, "web")
-    for count, is_old in ((1, "1"), (2, "0")):
-        os.environ["DOTNET_SYSTEM_NET_DISABLEIPV6"] = is_old
-        start_proxy(agent, "-sidecar-for", "web")
-        wait_for_value(lambda: subprocess.getoutput("ss -Hltn").count("0.0.0.0:21000"), count, "each proxy uses IPv4")

@@ -13,7 +13,7 @@ def test_data_directory_keeps_consul_out():
     guard = Path(server.data_dir, "raft/raft.db")
     assert guard.is_dir(), "a new server has the directory at which Consul exits"
 
-    # 1.0.0-rc.2 made no guard, so Consul could create its store.
+    # An operator has removed the guard, so Consul could create its store.
     guard.rmdir()
     guard.touch()
     server.start(wait=False)

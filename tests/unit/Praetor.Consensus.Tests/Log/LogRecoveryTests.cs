@@ -177,29 +177,6 @@ public sealed class LogRecoveryTests
         }
     }
 
-    /// <summary>
-    /// Segments of the format's first version have no salt; they are read, and never searched for records.
-    /// </summary>
-    [Fact]
-    public async Task A_segment_without_a_salt_is_read()
-    {
-        var disk = new SimDisk(new Random(1));
-        disk.CreateDirectory("raft/log");
-        using (var file = disk.OpenAppend(First))
-        {
-            file.Append(new LogSegment(First, new LogIndex(1), default, salt: 0).Head());
-            var record = new ArrayBufferWriter<byte>();
-            LogRecord.Write(Entry(1), default, 0, record);
-            file.Append(record.WrittenSpan);
-        }
-
-        await HardStateFile.WriteAsync(disk, DirectoryPath, new HardState(new Term(1), null));
-        using var open = await OpenAsync(disk, 1 << 20);
-        await open.AppendAsync(Entry(2));
-        using var again = await ReopenAsync(disk, open);
-        Assert.Equal(2, again.ReadAll().Count);
-    }
-
     [Fact]
     public async Task Segment_with_a_torn_head_is_removed_at_recovery()
     {

@@ -9,7 +9,6 @@ public sealed class VersionFormatTests
 {
     [Theory]
     [InlineData("1.16.4:f8cda0a9", 0)]
-    [InlineData("1.20.0:praetor-1.0.0-rc.1", 1)]
     [InlineData("1.20.0:cv12:praetor-1.11.0", 12)]
     public void Build_tag_has_the_supported_version(string build, int version) =>
         Assert.Equal(version, MemberVersion.ReadClusterVersion(new SortedList<string, string> { ["build"] = build }));

@@ -186,12 +186,9 @@ public sealed class ConsulLogTests
             first => Assert.Equal(first, Command.Encode((MessageType)(first & 0x7f), new EmptyRequest()).Span[0])
         );
 
-    /// <summary>Earlier versions wrote the checkpoint without the flag.</summary>
-    [Theory]
-    [InlineData(0x29)]
-    [InlineData(0xa9)]
-    public void The_checkpoint_of_a_state_hash_is_read_with_and_without_the_flag(byte first) =>
-        Assert.Equal(new CommandResult.Checkpoint(7), _machine.ApplyAlone(Entry(7, [first, 0x80])));
+    [Fact]
+    public void The_checkpoint_of_a_state_hash_is_read() =>
+        Assert.Equal(new CommandResult.Checkpoint(7), _machine.ApplyAlone(Entry(7, [0xa9, 0x80])));
 
     /// <summary>Its extensions were taken for those of a chunk, which ended the server at every start.</summary>
     [Fact]

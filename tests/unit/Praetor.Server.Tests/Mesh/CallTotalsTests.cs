@@ -62,16 +62,13 @@ public sealed class CallTotalsTests
     }
 
     [Fact]
-    public void Older_proxy_causes_no_spike_although_its_counters_have_no_start_time()
+    public void Counter_that_a_report_repeats_is_counted_once()
     {
-        var count = CreateCount(TimeSpan.Zero) with { SinceMilliseconds = 0 };
+        var count = CreateCount(TimeSpan.Zero);
 
-        Report(count with { Total = 5000 });
-        Report(count with { Total = 1 }, count with { Total = 5002 });
-        Report(count with { Total = 3 });
-        Report(count with { Total = 7 });
+        Report(count with { Total = 1 }, count with { Total = 5 });
 
-        Assert.Equal(6, ReadPassed());
+        Assert.Equal(5, ReadPassed());
     }
 
     [Fact]

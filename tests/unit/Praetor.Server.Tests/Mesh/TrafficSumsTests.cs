@@ -195,18 +195,13 @@ public sealed class TrafficSumsTests
     }
 
     [Theory]
-    [InlineData(CallOutcomes.NoRoute, 1, true)]
-    [InlineData(CallOutcomes.Timeout, 1, false)]
-    [InlineData(CallOutcomes.NoRoute, 0, false)]
-    public void A_sidecar_reports_calls_without_a_destination_only_if_they_have_no_route(
-        string failure,
-        long since,
-        bool isKept
-    )
+    [InlineData(CallOutcomes.NoRoute, true)]
+    [InlineData(CallOutcomes.Timeout, false)]
+    public void A_sidecar_reports_calls_without_a_destination_only_if_they_have_no_route(string failure, bool isKept)
     {
         var count = Sent with { Service = "", Outcome = CallOutcomes.Failed, Failure = failure };
 
-        var edges = ComputeSums("", count with { SinceMilliseconds = since });
+        var edges = ComputeSums("", count);
 
         Assert.Equal(isKept ? [true] : [], edges.Select(static it => it.HasNoRoute));
     }
