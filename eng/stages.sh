@@ -44,6 +44,14 @@ stage_regressions() {
   pytest -n 4 tests/end-to-end/regressions tests/end-to-end/trial tests/support/harness
 }
 
+# Mistakes of operators, after which the cluster must recover at least as well as Consul. CI runs four of them.
+stage_accidents() {
+  eng/setup.sh clients
+  if is_full; then eng/setup.sh firewalls; fi
+  use_executable
+  pytest -n 4 tests/end-to-end/accidents
+}
+
 # Traffic through the built-in proxy. CI runs the scenarios that need no long wait and no large transfer.
 stage_traffic() {
   eng/setup.sh traffic

@@ -20,7 +20,7 @@ export DOTNET_TieredPGO=0
 
 # The stages that run alone come first. The longest of the others, `web-ui`, follows, and the shorter ones run beside it.
 # The start of `web-ui` keeps all cores busy, so its first neighbour is `docs`, which has no deadlines.
-ci=(end-to-end regressions traffic web-ui docs templates xds go dotnet deploy format)
+ci=(end-to-end regressions accidents traffic web-ui docs templates xds go dotnet deploy format)
 only_full=(walkthroughs samples containers packages fuzz mutants simulations overload partial-faults)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
@@ -91,7 +91,7 @@ run_in_background() {
 for stage in "${stages[@]}"; do
   # These stages keep all cores busy, so they run alone. Beside `end-to-end`, agents of `regressions` have missed deadlines of 8 seconds.
   # Beside `web-ui`, proxies of `traffic` have needed more than 30 seconds to start.
-  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|regressions|traffic|overload|partial-faults|trial|kubernetes)$ ]]; then
+  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|regressions|accidents|traffic|overload|partial-faults|trial|kubernetes)$ ]]; then
     wait
     echo "== $stage"
     run "$stage"

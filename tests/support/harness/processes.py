@@ -57,6 +57,14 @@ class Process:
         """Suspends the program until `resume`. Its sockets stay open."""
         self.popen.send_signal(signal.SIGSTOP)
 
+    def is_frozen(self):
+        """Whether all threads have stopped. That takes a moment after `freeze`."""
+        try:
+            threads = [it.read_text() for it in Path(f"/proc/{self.pid}/task").glob("*/stat")]
+        except (FileNotFoundError, ProcessLookupError):  # A thread has exited meanwhile.
+            return False
+        return all(it.rsplit(")", 1)[1].split()[0] == "T" for it in threads)
+
     def resume(self):
         self.popen.send_signal(signal.SIGCONT)
 
