@@ -9,7 +9,7 @@ namespace Praetor.Agent.Membership;
 /// See docs/decisions/0022-a-raft-cluster-id.md.
 /// </summary>
 /// <param name="addresses">The entries of <c>retry_join</c>.</param>
-/// <param name="duration">How long the search lasts, which is one election timeout.</param>
+/// <param name="duration">How long the search lasts, which is usually one election timeout.</param>
 public sealed class ClusterSearch(
     GossipPool lan,
     IReadOnlyList<string> addresses,

@@ -17,6 +17,9 @@ namespace Praetor.Composition;
 /// <summary>Opens the agent's gossip pools, and runs their event loops and join loops.</summary>
 internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMeterFactory meters)
 {
+    // With -dev, the election timeout is one second, and the first join can take longer on a busy host.
+    private static readonly TimeSpan LoneSearchMin = TimeSpan.FromSeconds(3);
+
     /// <summary>Opens the pools' sockets.</summary>
     /// <exception cref="StartException">An address is in use, or does not belong to this host.</exception>
     /// <exception cref="StorageException">The disk fails, or holds invalid data.</exception>
@@ -49,14 +52,19 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
     }
 
     /// <summary>Creates a server's search for an existing cluster, which <see cref="RunJoins"/> runs.</summary>
-    public ClusterSearch CreateSearch(AgentPools pools) =>
-        new(
+    public ClusterSearch CreateSearch(AgentPools pools)
+    {
+        // A server with bootstrap_expect above 1 cannot bootstrap before its joins have succeeded.
+        var timeout = ServerRole.ComputeElectionTimeout(config);
+        var duration = config.Node.BootstrapExpect == 0 && timeout < LoneSearchMin ? LoneSearchMin : timeout;
+        return new(
             pools.Lan,
             config.Join.RetryJoin,
-            ServerRole.ComputeElectionTimeout(config),
+            duration,
             TimeProvider.System,
             loggers.CreateLogger<ClusterSearch>()
         );
+    }
 
     /// <summary>Forwards the events of the pools to the role and to the local agent.</summary>
     public void RunEvents(
