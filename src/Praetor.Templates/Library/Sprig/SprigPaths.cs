@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Templates.Functions;
 
 namespace Praetor.Templates.Library.Sprig;
@@ -17,9 +18,9 @@ internal static class SprigPaths
                     : GetLastSegment(path.TrimEnd('/')) is { Length: > 0 } name ? name
                     : "/"
             )
-            .Add("dir", static (string path) => Clean(path[..^GetLastSegment(path).Length]))
+            .Add("dir", static (string path) => GoPath.Clean(path[..^GetLastSegment(path).Length]))
             .Add("ext", static (string path) => GetLastSegment(path).Contains('.') ? path[path.LastIndexOf('.')..] : "")
-            .Add<string>("clean", Clean)
+            .Add<string>("clean", GoPath.Clean)
             .Add("isAbs", static (string path) => path.StartsWith('/'))
             .Alias("base", "osBase")
             .Alias("dir", "osDir")
@@ -28,23 +29,4 @@ internal static class SprigPaths
             .Alias("isAbs", "osIsAbs");
 
     private static string GetLastSegment(string path) => path[(path.LastIndexOf('/') + 1)..];
-
-    private static string Clean(string path)
-    {
-        var isRooted = path.StartsWith('/');
-        List<string> names = [];
-        foreach (var name in path.Split('/').Where(static it => it is not ("" or ".")))
-        {
-            if (name == ".." && names is [.., not ".."])
-            {
-                names.RemoveAt(names.Count - 1);
-            }
-            else if (name != ".." || !isRooted)
-            {
-                names.Add(name);
-            }
-        }
-
-        return isRooted || names.Count > 0 ? (isRooted ? "/" : "") + string.Join('/', names) : ".";
-    }
 }
