@@ -16,6 +16,9 @@ internal sealed class LockCommand : ApiCommand
     // How long the child may take to exit before it is killed.
     private static readonly TimeSpan ExitTimeMax = TimeSpan.FromSeconds(5);
 
+    // A supervisor signals all processes at once, and the child's exit can be noticed before this process's own signal.
+    private static readonly TimeSpan SignalDelayMax = TimeSpan.FromMilliseconds(200);
+
     private readonly GoFlag<bool> _childExitCode;
     private readonly GoFlag<long> _limit;
     private readonly GoFlag<long> _monitorRetry;
@@ -96,7 +99,7 @@ internal sealed class LockCommand : ApiCommand
             async client =>
             {
                 // Until the client has read its token file, which may hang, a signal must terminate the process.
-                using var ended = new EndSignal(context, cancellationToken);
+                using var ended = EndSignal.IncludingHangUp(context, cancellationToken);
                 var prefix = arguments[0].Trim('/');
                 await using var taken = LockAt(client, prefix, string.Join(' ', arguments.Skip(1)), context);
                 return await AcquireAsync(context, taken, ended.Token)
@@ -113,6 +116,7 @@ internal sealed class LockCommand : ApiCommand
             SessionName = _name.Value.Length > 0 ? _name.Value : $"Consul lock for '{command}' at '{prefix}'",
             MonitorRetries = int.CreateSaturating(_monitorRetry.Value),
         };
+        prefix = GoPath.Clean($"/{prefix}")[1..];
         if (_limit.Value > 1)
         {
             Explain(context, $"Setting up semaphore (limit {_limit.Value}) at prefix: {prefix}");
@@ -199,6 +203,7 @@ internal sealed class LockCommand : ApiCommand
                 ChildCommand.Create(command, _shell.Value) with
                 {
                     SharesInput = _passStdin.Value,
+                    AdoptsOrphans = true,
                     EditEnvironment = static it => it["CONSUL_LOCK_HELD"] = "true",
                 }
             );
@@ -208,8 +213,18 @@ internal sealed class LockCommand : ApiCommand
             var isEnded = await Task.WhenAny(exited, lost) == exited;
             if (!isEnded)
             {
-                var reason = ended.IsCancellationRequested ? "Shutdown triggered" : "Lock lost";
-                Explain(context, $"{reason}, killing child");
+                var isLost = lost.IsCompletedSuccessfully;
+                if (isLost)
+                {
+                    context.Error.Log($"Lock lost: {await lost}");
+                }
+
+                Explain(context, $"{(isLost ? "Lock lost" : "Shutdown triggered")}, killing child");
+                await StopAsync(context, child);
+            }
+            else if (child.HasOrphans && await IsInterruptedAsync(child, lost))
+            {
+                Explain(context, "Child interrupted, killing its remaining processes");
                 await StopAsync(context, child);
             }
 
@@ -223,6 +238,11 @@ internal sealed class LockCommand : ApiCommand
             return (true, missing.Message);
         }
     }
+
+    /// <summary>Whether a signal or a lost lock has ended the child. Otherwise, it has left a daemon behind on purpose.</summary>
+    /// <param name="lost">Completes when the lock is lost, or when this process gets a signal.</param>
+    private static async Task<bool> IsInterruptedAsync(ChildProcess child, Task lost) =>
+        child.IsTerminatedBySignal || await Task.WhenAny(lost, Task.Delay(SignalDelayMax, TimeProvider.System)) == lost;
 
     // Releasing the lock before the job has exited would let a second job run beside it.
     private static Task StopAsync(CommandContext context, ChildProcess child) =>

@@ -131,7 +131,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         await Task.WhenAll(working, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await first;
         return first == lost
-            ? "Lost leadership"
+            ? $"Lost leadership: {await lost}"
             : "Gave up leadership after too many failures, so that another snapshot agent can try";
     }
 

@@ -18,6 +18,12 @@ public sealed record ChildCommand(IReadOnlyList<string> Words)
     /// </summary>
     public bool HasOwnGroup { get; init; }
 
+    /// <summary>
+    /// Whether, on Linux, <see cref="ChildProcess.StopAsync"/> also stops the descendants whose parents have exited. The
+    /// process must not start another child meanwhile.
+    /// </summary>
+    public bool AdoptsOrphans { get; init; }
+
     /// <summary>Changes the variables that the child would inherit.</summary>
     public Action<IDictionary<string, string?>>? EditEnvironment { get; init; }
 

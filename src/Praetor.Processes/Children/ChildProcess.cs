@@ -13,12 +13,16 @@ public sealed class ChildProcess : IDisposable
     public const int Terminate = 15;
 
     private const int InvalidArgument = 22;
+    private const int LastSignal = 64;
 
     private readonly Process _process;
     private readonly bool _hasOwnGroup;
+    private readonly Orphans? _orphans;
 
-    private ChildProcess(Process process, ChildCommand command)
+    private ChildProcess(Process process, ChildCommand command, Orphans? orphans)
     {
+        _orphans = orphans;
+        _orphans?.Watch(process.Id);
         _process = process;
         _hasOwnGroup = command.HasOwnGroup;
         Input = command.SharesInput ? Stream.Null : process.StandardInput.BaseStream;
@@ -37,6 +41,12 @@ public sealed class ChildProcess : IDisposable
     /// <summary>The code with which the child has exited, or 128 plus the signal that has terminated it.</summary>
     public int ExitCode => _process.ExitCode;
 
+    /// <summary>Whether a signal has terminated the child. A shell reports the signal of its command in the same way.</summary>
+    public bool IsTerminatedBySignal => ExitCode is > 128 and <= 128 + LastSignal;
+
+    /// <summary>Whether a descendant of the exited child still runs. See <see cref="ChildCommand.AdoptsOrphans"/>.</summary>
+    public bool HasOrphans => _orphans?.ListRoots().Count > 0;
+
     /// <summary>Go's text for the exit code, or null if the child has exited with 0.</summary>
     public string? Failure => ExitCode == 0 ? null : $"exit status {ExitCode}";
 
@@ -54,8 +64,9 @@ public sealed class ChildProcess : IDisposable
         var program = ProgramPath.Find(command.Words[0]);
         try
         {
+            var orphans = command.AdoptsOrphans ? Orphans.TryAdopt() : null;
             var launched = Launcher.TryStart(CreateStartInfo(command), program, command);
-            return new ChildProcess(launched ?? StartDirectly(program, command), command);
+            return new ChildProcess(launched ?? StartDirectly(program, command), command, orphans);
         }
         catch (Win32Exception failure)
         {
@@ -158,6 +169,13 @@ public sealed class ChildProcess : IDisposable
     /// </param>
     public async Task StopAsync(int signal, bool withDescendants, TimeSpan timeout, Action denied)
     {
+        if (withDescendants && _orphans is not null)
+        {
+            await ProcessTree.StopAsync(_orphans, signal, timeout, denied);
+            await _process.WaitForExitAsync(CancellationToken.None);
+            return;
+        }
+
         var survivors = HasExited ? [] : await ProcessTree.StopAsync(_process, signal, withDescendants, timeout);
         if ((!HasExited && !TryKill()) || survivors.Count > 0)
         {
@@ -197,6 +215,7 @@ public sealed class ChildProcess : IDisposable
         Input.Dispose();
         Output.Dispose();
         Error.Dispose();
+        _orphans?.Dispose();
         _process.Dispose();
     }
 }

@@ -30,7 +30,8 @@ public static partial class Launcher
     // Shells exit with this code if they cannot execute a program.
     private const int NotExecuted = 126;
 
-    private static bool IsInstalled;
+    /// <summary>Whether this process runs Praetor's own executable on Unix.</summary>
+    internal static bool IsInstalled { get; private set; }
 
     /// <summary>
     /// Lets this executable serve as the launcher. Call it first in the entry point. It does not return if this process

@@ -34,11 +34,34 @@ internal static partial class ProcessTree
             running.RemoveAll(HasEnded);
         }
 
-        var remaining = running.SelectMany(ListTree).ToList();
-        return OperatingSystem.IsLinux()
-            ? remaining.FindAll(static id => Kill(id, ForcedEnd) != 0 && !HasEnded(id))
-            : [];
+        return OperatingSystem.IsLinux() ? KillTrees(running) : [];
     }
+
+    /// <summary>
+    /// Sends a signal to all processes of a job, and waits until the job has no process left. That includes processes
+    /// that start after the signal. After the timeout, they are killed.
+    /// </summary>
+    /// <param name="denied">Called once if a process cannot be killed, because it belongs to another user.</param>
+    public static async Task StopAsync(Orphans job, int signal, TimeSpan timeout, Action denied)
+    {
+        job.ListRoots().ForEach(it => SignalSuspended(it, signal));
+        using var slow = new CancellationTokenSource(timeout);
+        var isReported = false;
+        while (job.ListRoots() is [_, ..] roots)
+        {
+            if (slow.IsCancellationRequested && KillTrees(roots).Count > 0 && !isReported)
+            {
+                isReported = true;
+                denied();
+            }
+
+            await Task.Delay(PollInterval, CancellationToken.None);
+        }
+    }
+
+    /// <summary>Returns the processes that cannot be killed.</summary>
+    private static List<int> KillTrees(List<int> roots) =>
+        roots.SelectMany(ListTree).ToList().FindAll(static id => Kill(id, ForcedEnd) != 0 && !HasEnded(id));
 
     /// <summary>Waits until these processes have exited.</summary>
     public static async Task WaitAsync(List<int> ids)
@@ -146,7 +169,7 @@ internal static partial class ProcessTree
 
     // Each thread lists the children that it has started. Only Linux has these files, so elsewhere only the process
     // itself is signalled.
-    private static List<int> ListChildren(int id) =>
+    public static List<int> ListChildren(int id) =>
         [
             .. KernelFile
                 .Entries($"/proc/{id}/task")

@@ -123,23 +123,28 @@ public abstract class DistributedLock : IAsyncDisposable
     /// Completes when another process may hold the lock: the session was invalidated, an operator has released the
     /// lock, or the agent does not respond.
     /// </summary>
-    public async Task WaitUntilLostAsync(CancellationToken cancellationToken)
+    /// <returns>The cause, as a clause for a message.</returns>
+    public async Task<string> WaitUntilLostAsync(CancellationToken cancellationToken)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] waits = [MonitorAsync(over.Token), WaitUntilOverdueAsync(over.Token)];
-        await Task.WhenAny(waits);
+        var (monitor, overdue) = (MonitorAsync(over.Token), WaitUntilOverdueAsync(over.Token));
+        await Task.WhenAny(monitor, overdue);
         over.Cancel();
         try
         {
-            await Task.WhenAll(waits);
+            await Task.WhenAll(monitor, overdue);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             // One task has detected the loss, and the other was cancelled above.
         }
+
+        return monitor.IsCompletedSuccessfully
+            ? await monitor
+            : "the agent has not confirmed a renewal of the session in time";
     }
 
-    private async Task MonitorAsync(CancellationToken cancellationToken)
+    private async Task<string> MonitorAsync(CancellationToken cancellationToken)
     {
         var (index, failures) = (0UL, 0);
         while (true)
@@ -150,18 +155,20 @@ public abstract class DistributedLock : IAsyncDisposable
                 var (isHeld, newIndex) = await IsHeldAsync(Holder, options, cancellationToken);
                 if (!isHeld)
                 {
-                    return;
+                    return "the session was invalidated, or someone has released or deleted the lock";
                 }
 
                 (index, failures) = (newIndex, 0);
             }
-            catch (ApiException)
+            catch (ApiException failure)
             {
                 if (failures++ >= _settings.MonitorRetries)
                 {
-                    return;
+                    return $"the agent could not confirm that the lock is still held: {failure.Message}";
                 }
 
+                // The retry must not block. Otherwise no success would separate this failure from the next one.
+                index = 0;
                 await Task.Delay(MonitorPause, _time, cancellationToken);
             }
         }

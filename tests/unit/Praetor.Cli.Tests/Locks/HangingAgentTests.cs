@@ -20,7 +20,7 @@ public sealed class HangingAgentTests
 
         var run = await running;
         Assert.Contains("Lock lost, killing child", run.Output, StringComparison.Ordinal);
-        Assert.StartsWith("Lock release failed", run.Error, StringComparison.Ordinal);
+        Assert.Matches("^Lock lost: the agent has not confirmed a renewal.*\nLock release failed", run.Error);
         Assert.Equal(1, run.Exit);
     }
 

@@ -77,6 +77,49 @@ public sealed class LockFaultTests
         await HangingAgentTests.AdvanceUntilAsync(renewed.Task, _clock);
     }
 
+    /// <summary>Bug: each retry was a blocking query, so no success came between errors that were minutes apart.</summary>
+    [Fact]
+    public async Task Only_consecutive_errors_lose_a_lock()
+    {
+        const string Held = """[{"Key":"job/.lock","Session":"s","Flags":3304740253564472344}]""";
+        var (isAcquired, errors) = (false, 0);
+        using var agent = new FaultyAgent(request =>
+        {
+            if (!isAcquired || request.Method != HttpMethod.Get)
+            {
+                return null;
+            }
+
+            var isBlocking = request.RequestUri?.Query.Contains("index=", StringComparison.Ordinal) == true;
+            return isBlocking || errors >= 10
+                ? (HttpStatusCode.InternalServerError, $"error {++errors}")
+                : (HttpStatusCode.OK, Held);
+        });
+        using var client = new ApiClient(new ClientSettings(), agent);
+        var settings = new LockSettings { MonitorRetries = 3, SessionTtl = TimeSpan.FromHours(24) };
+        await using var held = new ExclusiveLock(client, "job/.lock", settings, _clock);
+        await held.AcquireAsync(CancellationToken.None, TestContext.Current.CancellationToken);
+        isAcquired = true;
+
+        var lost = held.WaitUntilLostAsync(TestContext.Current.CancellationToken);
+        await HangingAgentTests.AdvanceUntilAsync(lost, _clock);
+
+        Assert.Contains("error 13", await lost, StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: the agent redirected such a path, and the command failed with status 301.</summary>
+    [Theory]
+    [InlineData("locks//job")]
+    [InlineData("./locks/old/../job/")]
+    public async Task Prefix_is_cleaned(string prefix)
+    {
+        using var agent = new FaultyAgent(static _ => (HttpStatusCode.Forbidden, "denied"));
+
+        var run = await CliRun.RunAsync(["lock", "-verbose", prefix, "true"], network: agent, clock: _clock);
+
+        Assert.StartsWith("Setting up lock at path: locks/job/.lock\n", run.Output, StringComparison.Ordinal);
+    }
+
     /// <summary>Bug: while the token file hung, the command ignored SIGINT and SIGTERM.</summary>
     [Fact]
     public async Task Signals_are_not_caught_before_the_token_file_has_been_read()
