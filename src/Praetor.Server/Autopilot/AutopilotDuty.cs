@@ -3,8 +3,10 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
 using Praetor.Server.Leadership;
 using Praetor.Server.RaftPeers;
+using Praetor.Server.Sessions;
 using Praetor.State;
 
 namespace Praetor.Server.Autopilot;
@@ -103,6 +105,11 @@ internal sealed partial class AutopilotDuty(
             {
                 await RemoveAsync(dead, cancellationToken);
             }
+
+            foreach (var former in members.Where(it => config.CleanupDeadServers && IsFailedFormerPeer(it)))
+            {
+                await TryForceLeaveAsync(former, cancellationToken);
+            }
         }
     }
 
@@ -119,26 +126,59 @@ internal sealed partial class AutopilotDuty(
     private async ValueTask RemoveAsync(ServerHealth dead, CancellationToken cancellationToken)
     {
         var (id, address, _) = dead.Server;
-        if (dead.Member is { } member)
+        if (dead.Member is not { } member)
         {
-            // Once the member has left, the reconcilers remove it from the Raft peers and from the catalog.
-            LogRemovesFailed(logger, member.Name, id, address);
-            await lan.ForceLeaveAsync(member.Name, prune: false, cancellationToken);
-            if (wan?.View.Find($"{member.Name}.{member.Server.Address.Datacenter}") is { } inWan)
-            {
-                await wan.ForceLeaveAsync(inWan.Name, prune: false, cancellationToken);
-            }
-
+            LogRemovesStale(logger, id, address);
+        }
+        else if (await TryForceLeaveAsync(member, cancellationToken))
+        {
             return;
         }
+        else
+        {
+            LogKeepsNode(logger, member.Name, id, address);
+        }
 
-        LogRemovesStale(logger, id, address);
         var status = await raft.RemoveServerAsync(id, cancellationToken);
         if (status != ClusterChangeStatus.Done)
         {
             LogNotChanged(logger, id, address, status);
         }
     }
+
+    /// <summary>Whether the member may have been kept for its sessions, by this leader or by an earlier one.</summary>
+    private bool IsFailedFormerPeer(GossipServer member) =>
+        member.Status == MemberStatus.Failed
+        && raft.View.Configuration.Find(member.Id) is null
+        && raft.Identity.HasBeenPeer(member.Id);
+
+    /// <summary>
+    /// Once the member has left, the reconcilers remove it from the Raft peers and from the catalog. That ends its
+    /// sessions, so nothing is done while a lock holder may rely on the TTL of one.
+    /// </summary>
+    private async ValueTask<bool> TryForceLeaveAsync(GossipServer member, CancellationToken cancellationToken)
+    {
+        if (store.View().HasTtlOnlySession(member.Name))
+        {
+            return false;
+        }
+
+        LogRemovesFailed(logger, member.Name, member.Id, member.Address);
+        await lan.ForceLeaveAsync(member.Name, prune: false, cancellationToken);
+        if (wan?.View.Find($"{member.Name}.{member.Server.Address.Datacenter}") is { } inWan)
+        {
+            await wan.ForceLeaveAsync(inWan.Name, prune: false, cancellationToken);
+        }
+
+        return true;
+    }
+
+    [LoggerMessage(
+        EventId = 5425,
+        Level = LogLevel.Information,
+        Message = "removing failed server from the Raft configuration. Its node stays in the catalog until its sessions with a TTL have expired: name={Name} id={Id} address={Address}"
+    )]
+    private static partial void LogKeepsNode(ILogger logger, string name, ServerId id, string address);
 
     [LoggerMessage(
         EventId = 5421,

@@ -11,6 +11,7 @@ using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
+using Praetor.Server.Sessions;
 using Praetor.State;
 
 namespace Praetor.Server.Catalog;
@@ -84,7 +85,7 @@ internal sealed partial class MemberReconciler(
             await ReconcileAsync(member.Name, member, now, cancellationToken);
         }
 
-        foreach (var name in isDue && now >= RejoinMax ? Unknown(members) : Reaped(members))
+        foreach (var name in Reaped(members).Union(isDue && now >= RejoinMax ? Unknown(members) : []))
         {
             await ReconcileAsync(name, null, now, cancellationToken);
         }
@@ -291,15 +292,17 @@ internal sealed partial class MemberReconciler(
             .Select(static it => it.Name);
     }
 
-    /// <summary>Returns the nodes that have a <c>serfHealth</c> check but are no longer known to gossip.</summary>
+    /// <summary>
+    /// Returns the nodes that have a <c>serfHealth</c> check but are no longer known to gossip. A leader that has just
+    /// started knows no failed member, and keeps such a node while a lock holder may rely on the TTL of its session.
+    /// </summary>
     private IEnumerable<string> Unknown(ImmutableArray<SerfMember> members)
     {
-        var names = Names(members);
-        return store
-            .View()
-            .ChecksInState(null, HealthStatus.Any, peer: "")
-            .Value.Where(check => check.CheckID == MemberRegistration.SerfHealth && !names.Contains(check.Node))
-            .Select(static check => check.Node);
+        var (names, state) = (Names(members), store.View());
+        return from check in state.ChecksInState(null, HealthStatus.Any, peer: "").Value
+            where check.CheckID == MemberRegistration.SerfHealth && !names.Contains(check.Node)
+            where check.Status != HealthStatus.Critical || !state.HasTtlOnlySession(check.Node)
+            select check.Node;
     }
 
     private static HashSet<string> Names(ImmutableArray<SerfMember> members) =>

@@ -1,5 +1,7 @@
+using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Sessions;
 using Praetor.Server.Tests.Running;
 using Xunit;
 
@@ -57,6 +59,49 @@ public sealed class AutopilotDutyTests
             "it is removed",
             () => cluster.Leader?.Raft.Configuration is { Servers.Count: 2 } left && left.Find(dead.Options.Id) is null
         );
+    }
+
+    /// <summary>Bug: another host got the lock after ten seconds, although its holder relied on a TTL of two minutes.</summary>
+    [Fact]
+    public async Task Node_of_a_removed_server_stays_while_it_has_a_session_with_only_a_TTL()
+    {
+        await using var cluster = new ServerCluster();
+        var leader = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.StartAsync(new ClusterServerOptions("b", 8402));
+        var dead = await cluster.StartAsync(new ClusterServerOptions("c", 8403));
+        await cluster.UntilAsync(
+            "all vote",
+            async () => leader.Raft.Configuration.VoterCount == 3 && await ReadHealthAsync() is not null
+        );
+        var request = new SessionRequest
+        {
+            Op = SessionOp.Create,
+            Session = new() { Node = "c", Ttl = "1h" },
+        };
+        var id = (await leader.Link.CallAsync(SessionMethods.Apply, request, default)).Value;
+
+        await cluster.KillAsync(dead);
+
+        await cluster.UntilAsync("the peer is removed", () => leader.Raft.Configuration.Find(dead.Options.Id) is null);
+        Assert.Equal("critical", await ReadHealthAsync());
+        Assert.DoesNotContain(
+            cluster.Log.Lines,
+            static it => it.Text.StartsWith("Attempting removal", StringComparison.Ordinal)
+        );
+
+        request = new()
+        {
+            Op = SessionOp.Destroy,
+            Session = new() { ID = id },
+        };
+        Assert.Null((await leader.Link.CallAsync(SessionMethods.Apply, request, default)).Error);
+        await cluster.UntilAsync("the node is removed", async () => await ReadHealthAsync() is null);
+
+        async Task<string?> ReadHealthAsync() =>
+            (await leader.Link.CallAsync(HealthMethods.NodeChecks, new() { Node = "c" }, default)).Value.HealthChecks
+                is [var check]
+                ? check.Status
+                : null;
     }
 
     [Fact]
