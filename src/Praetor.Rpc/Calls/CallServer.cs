@@ -198,6 +198,12 @@ internal sealed class CallServer(
             return OverloadErrors.FromReason(reason);
         }
 
+        // After a partition, a write arrives together with its cancellation. Its caller may have sent a newer one since.
+        if (served.IsAbandoned)
+        {
+            gone.Cancel();
+        }
+
         var running = client.RunAsync(kind, (method, call), static it => it.method.Accept(it.call), close: null);
         if (running.IsCompleted)
         {

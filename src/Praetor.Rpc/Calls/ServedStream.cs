@@ -1,5 +1,6 @@
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
+using Praetor.Rpc.Yamux;
 
 namespace Praetor.Rpc.Calls;
 
@@ -8,12 +9,14 @@ namespace Praetor.Rpc.Calls;
 /// </summary>
 internal sealed class ServedStream : IDisposable
 {
+    private readonly Stream _stream;
     private readonly CallAdmission _admission;
     private (QueueClient? Client, bool IsLockQuery) _countsFor;
     private QueueClient.OpenRequest _open;
 
     public ServedStream(Stream stream, CallAdmission admission, CancellationToken stopping)
     {
+        _stream = stream;
         _admission = admission;
         Deadline = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
         Claim = admission.NewClaim();
@@ -35,6 +38,9 @@ internal sealed class ServedStream : IDisposable
     public MessageReader Messages { get; }
 
     public ReplyBuffer Reply { get; }
+
+    /// <summary>Whether the client has closed or reset its multiplexed stream, and therefore expects no reply.</summary>
+    public bool IsAbandoned => _stream is YamuxStream { IsClosed: true };
 
     /// <summary>Whether a lock holder may have sent the latest call.</summary>
     public bool MayKeepLock { get; set; }

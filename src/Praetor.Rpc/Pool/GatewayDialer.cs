@@ -55,6 +55,13 @@ public sealed class GatewayDialer(
         ServerAddress server,
         ConnectionKind kind,
         CancellationToken cancellationToken
+    ) => (await OpenAsync(server, kind, cancellationToken)).Stream;
+
+    /// <summary>Works like <see cref="DialAsync"/>, and also returns the socket, which the stream owns.</summary>
+    internal async ValueTask<(Stream Stream, Socket Socket)> OpenAsync(
+        ServerAddress server,
+        ConnectionKind kind,
+        CancellationToken cancellationToken
     )
     {
         var secure =
@@ -71,7 +78,8 @@ public sealed class GatewayDialer(
             {
                 connection = new NetworkStream(await _dialer.ConnectAsync(gateway, deadline.Token), ownsSocket: true);
                 LimitLoss(connection.Socket, kind);
-                return await secure(connection, server, ApplicationProtocols.GetName(kind), deadline.Token);
+                var socket = connection.Socket;
+                return (await secure(connection, server, ApplicationProtocols.GetName(kind), deadline.Token), socket);
             }
             // The names of servers and gateways come from gossip and the catalog, and .NET rejects some names with an
             // ArgumentException.

@@ -315,8 +315,12 @@ public sealed partial class ServerConnections(
     {
         // The connection is shared, so its loops must not queue for the slots of the request that happens to open it.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        var connection = await dialer.DialAsync(server, ConnectionKind.MultiplexedCalls, CancellationToken.None);
-        return new ServerSession(connection, time);
+        var (connection, socket) = await dialer.OpenAsync(
+            server,
+            ConnectionKind.MultiplexedCalls,
+            CancellationToken.None
+        );
+        return new ServerSession(connection, reset: () => socket.Close(timeout: 0), time);
     }
 
     /// <summary>

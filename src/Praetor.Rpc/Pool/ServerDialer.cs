@@ -38,11 +38,18 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
         ServerAddress server,
         ConnectionKind kind,
         CancellationToken cancellationToken
+    ) => (await OpenAsync(server, kind, cancellationToken)).Stream;
+
+    /// <summary>Works like <see cref="DialAsync"/>, and also returns the socket, which the stream owns.</summary>
+    internal async ValueTask<(Stream Stream, Socket Socket)> OpenAsync(
+        ServerAddress server,
+        ConnectionKind kind,
+        CancellationToken cancellationToken
     )
     {
         if (Gateways is { } gateways && gateways.LeadsTo(server.Datacenter))
         {
-            return await gateways.DialAsync(server, kind, cancellationToken);
+            return await gateways.OpenAsync(server, kind, cancellationToken);
         }
 
         var current = tls();
@@ -70,7 +77,7 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
         }
     }
 
-    private async ValueTask<Stream> ConnectAsync(
+    private async ValueTask<(Stream, Socket)> ConnectAsync(
         ServerAddress server,
         ConnectionKind kind,
         Func<Stream, string, CancellationToken, ValueTask<SslStream>>? secure,
@@ -98,9 +105,14 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
                 InlineCompletions.Enable(connection.Socket);
             }
 
-            return kind != ConnectionKind.TlsInsecure ? stream
-                : secure is null ? throw new IOException("requesting the agent's first certificate requires TLS")
-                : await secure(stream, server.Datacenter, cancellationToken);
+            if (kind == ConnectionKind.TlsInsecure)
+            {
+                stream = secure is null
+                    ? throw new IOException("requesting the agent's first certificate requires TLS")
+                    : await secure(stream, server.Datacenter, cancellationToken);
+            }
+
+            return (stream, connection.Socket);
         }
         catch
         {

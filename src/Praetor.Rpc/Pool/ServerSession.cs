@@ -16,21 +16,33 @@ internal sealed class ServerSession : IAsyncDisposable
     private readonly YamuxSession _session;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task<string> _running;
+    private readonly UnansweredWrites _writes;
+    private volatile bool _isReset;
 
     // Guards _idle.
     private readonly Lock _gate = new();
     private readonly Stack<(YamuxStream Stream, CallClient Client)> _idle = [];
 
     /// <param name="connection">The connection; the session owns it.</param>
+    /// <param name="reset">Closes the connection's socket, and discards the data that the kernel has not delivered.</param>
     /// <param name="time">For timeouts.</param>
-    public ServerSession(Stream connection, TimeProvider time)
+    public ServerSession(Stream connection, Action reset, TimeProvider time)
     {
         _connection = connection;
         _session = new YamuxSession(connection, isClient: true, time);
+        _writes = new UnansweredWrites(
+            _session,
+            () =>
+            {
+                _isReset = true;
+                reset();
+            },
+            time
+        );
         _running = _session.RunAsync(_stopping.Token);
     }
 
-    public bool IsOpen => _session.IsOpen;
+    public bool IsOpen => !_isReset && _session.IsOpen;
 
     /// <summary>
     /// The likely cause if the connection closed before the server sent anything, and otherwise null. A server that
@@ -40,7 +52,7 @@ internal sealed class ServerSession : IAsyncDisposable
     {
         get
         {
-            if (_session.HasHeard || _session.IsOpen || _stopping.IsCancellationRequested)
+            if (_session.HasHeard || _session.IsOpen || _isReset || _stopping.IsCancellationRequested)
             {
                 return null;
             }
@@ -63,11 +75,19 @@ internal sealed class ServerSession : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
+        // A write whose caller has gone must not be forwarded, because the caller may have sent a newer one.
+        cancellationToken.ThrowIfCancellationRequested();
         var (stream, client) = await TakeAsync(cancellationToken);
-        var isReusable = false;
+        var (hasResponse, isReusable) = (false, false);
+        if (!method.IsRead)
+        {
+            _writes.Begin();
+        }
+
         try
         {
             var result = await client.CallAsync(method, request, cancellationToken);
+            hasResponse = true;
             // After these errors the server may read no further request from the stream.
             isReusable =
                 result.Error?.Code
@@ -77,6 +97,10 @@ internal sealed class ServerSession : IAsyncDisposable
         finally
         {
             Return(stream, client, isReusable);
+            if (!method.IsRead)
+            {
+                _writes.End(hasResponse);
+            }
         }
     }
 
@@ -84,6 +108,7 @@ internal sealed class ServerSession : IAsyncDisposable
     {
         _stopping.Cancel();
         await _running;
+        _writes.Dispose();
         await _connection.DisposeAsync();
         _stopping.Dispose();
     }

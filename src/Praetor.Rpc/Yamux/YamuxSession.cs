@@ -106,6 +106,12 @@ public sealed class YamuxSession
     /// <summary>Whether the peer has sent anything yet.</summary>
     public bool HasHeard => _hasHeard;
 
+    /// <summary>The timestamp of the peer's last frame, or of the session's start.</summary>
+    internal long HeardAt => Volatile.Read(ref _heardAt);
+
+    /// <summary>Asks the peer for a frame, which advances <see cref="HeardAt"/>. Does not wait.</summary>
+    internal void Ping(uint value = 0) => Send(new YamuxHeader(FrameType.Ping, FrameFlags.Syn, 0, value), default);
+
     /// <summary>
     /// Sends and receives frames until the connection closes, the peer violates the protocol, or the token is
     /// cancelled.
@@ -477,7 +483,7 @@ public sealed class YamuxSession
                 throw new YamuxException("keepalive failed: i/o deadline reached");
             }
 
-            Send(new YamuxHeader(FrameType.Ping, FrameFlags.Syn, 0, value), default);
+            Ping(value);
         }
     }
 

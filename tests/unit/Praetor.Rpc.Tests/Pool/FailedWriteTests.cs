@@ -1,0 +1,164 @@
+using System.Net;
+using Praetor.Foundation.Limits;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Praetor.Rpc.Calls;
+using Praetor.Rpc.Pool;
+using Praetor.Rpc.Tests.Yamux;
+using Praetor.Rpc.Yamux;
+using Praetor.ServerCalls;
+using Praetor.TestKit.Clocks;
+using Xunit;
+
+namespace Praetor.Rpc.Tests.Pool;
+
+/// <summary>
+/// Bug: a write failed during a partition, arrived when the network healed, and overwrote a later write. Method: a
+/// connection in memory, whose server is silent until the test starts it.
+/// </summary>
+public sealed class FailedWriteTests : IServerLink, IAsyncDisposable
+{
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    private readonly CancellationTokenSource _stop = new(TimeSpan.FromMinutes(1));
+    private readonly TimerClock _clock = new();
+    private readonly ServerSession _client;
+    private readonly YamuxSession _server;
+    private Task _serving = Task.CompletedTask;
+    private bool _isReset;
+    private bool? _wasCallerGone;
+
+    public FailedWriteTests()
+    {
+        var (near, far) = DuplexStream.Create();
+        _client = new ServerSession(near, () => _isReset = true, _clock);
+        _server = new YamuxSession(far, isClient: false, TimeProvider.System);
+    }
+
+    [Fact]
+    public async Task Silent_connection_is_reset_when_its_last_write_fails()
+    {
+        var (first, second) = (BeginWrite(), BeginWrite());
+        _clock.Advance(Second);
+
+        await first();
+        Assert.False(_isReset, "The second write may still succeed.");
+        await second();
+        Assert.Equal((true, false), (_isReset, _client.IsOpen));
+    }
+
+    [Fact]
+    public async Task Connection_is_reset_later_if_the_caller_gives_up_at_once()
+    {
+        await BeginWrite()();
+        Assert.False(_isReset);
+
+        _clock.Advance(Second);
+        Assert.True(_isReset);
+    }
+
+    [Fact]
+    public async Task Read_that_fails_resets_nothing()
+    {
+        using var caller = new CancellationTokenSource();
+        var read = _client.CallAsync(KvMethods.Get, new KeyRequest(), caller.Token).AsTask();
+        _clock.Advance(Second);
+        caller.Cancel();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => read);
+
+        _clock.Advance(Second);
+        Assert.False(_isReset);
+    }
+
+    [Fact]
+    public async Task Impatient_client_cannot_reset_a_connection_whose_server_responds()
+    {
+        await BeginWrite()();
+        _clock.Advance(Second / 10);
+        _serving = _server.RunAsync(_stop.Token);
+        await using var abandoned = await _server.AcceptAsync(_stop.Token);
+        var read = _client.CallAsync(KvMethods.Get, new KeyRequest(), _stop.Token).AsTask();
+        await ServeOneCallAsync(await AcceptAsync());
+        await read;
+
+        _clock.Advance(10 * Second);
+        Assert.False(_isReset);
+    }
+
+    [Fact]
+    public async Task Write_whose_caller_has_gone_is_not_sent()
+    {
+        var gone = new CancellationToken(canceled: true);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            _client.CallAsync(KvMethods.Apply, new KvsRequest(), gone).AsTask()
+        );
+
+        _clock.Advance(Second);
+        Assert.False(_isReset, "A write that was sent to the silent server would cause a reset.");
+    }
+
+    /// <summary>Consul closes the stream of a call that it gives up.</summary>
+    [Fact]
+    public async Task Write_that_arrives_with_the_end_of_its_stream_is_cancelled_from_the_start()
+    {
+        var (near, far) = DuplexStream.Create();
+        var (caller, server) = (
+            new YamuxSession(near, isClient: true, _clock),
+            new YamuxSession(far, isClient: false, _clock)
+        );
+        _serving = Task.WhenAll(caller.RunAsync(_stop.Token), server.RunAsync(_stop.Token));
+        var stream = await caller.OpenAsync(_stop.Token);
+        var write = new CallClient(stream).CallAsync(KvMethods.Apply, new KvsRequest(), _stop.Token).AsTask();
+        await stream.DisposeAsync();
+        await Assert.ThrowsAnyAsync<IOException>(() => write);
+
+        // The server has received the whole first stream when it accepts the second one.
+        await using var later = await caller.OpenAsync(_stop.Token);
+        await using var abandoned = Assert.IsType<YamuxStream>(await server.AcceptAsync(_stop.Token));
+        await using var second = await server.AcceptAsync(_stop.Token);
+        await ServeOneCallAsync(abandoned);
+
+        Assert.True(_wasCallerGone);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _stop.Cancel();
+        await _client.DisposeAsync();
+        await _serving;
+        _stop.Dispose();
+    }
+
+    ValueTask<RpcResult<TReply>> IServerLink.CallAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        _wasCallerGone = cancellationToken.IsCancellationRequested;
+        return new(RpcError.NoLeader);
+    }
+
+    /// <summary>Returns the function with which the caller gives up.</summary>
+    private Func<Task> BeginWrite()
+    {
+        var caller = new CancellationTokenSource();
+        var write = _client.CallAsync(KvMethods.Apply, new KvsRequest(), caller.Token).AsTask();
+        return async () =>
+        {
+            caller.Cancel();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => write);
+            caller.Dispose();
+        };
+    }
+
+    private async Task ServeOneCallAsync(Stream stream)
+    {
+        var queue = FairQueue.CreateForProcess(TimeProvider.System);
+        var admission = new CallAdmission(queue, IPAddress.Loopback, null, TimeProvider.System);
+        var oneCall = new CallServer(this, static _ => true, admission) { FirstCallArrived = static () => { } };
+        await oneCall.ServeAsync(stream, _stop.Token);
+    }
+
+    private async Task<YamuxStream> AcceptAsync() => Assert.IsType<YamuxStream>(await _server.AcceptAsync(_stop.Token));
+}
