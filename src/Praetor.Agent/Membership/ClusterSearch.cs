@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
+using Praetor.Model.Membership;
 
 namespace Praetor.Agent.Membership;
 
@@ -21,13 +23,21 @@ public sealed class ClusterSearch(
     // Each address gets a few attempts, because a host that has just booted may lack DNS or a route for a moment.
     private const int Pauses = 5;
 
+    private readonly bool _hasJoinAddresses = !addresses.All(lan.IsOwnAddress);
     private volatile bool _isOver;
 
-    /// <summary>Whether <c>retry_join</c> has an entry that is not this server's own IP address and port.</summary>
-    public bool HasJoinAddresses { get; } = !addresses.All(lan.IsOwnAddress);
+    /// <summary>
+    /// Whether the server may start a cluster of its own. Without join addresses, that is true as soon as the members
+    /// from its gossip snapshot have shown that no other server is alive.
+    /// </summary>
+    public bool IsFinished => _isOver || !(_hasJoinAddresses || lan.IsRejoining || KnowsOtherServer);
 
-    /// <summary>Whether the server may bootstrap a cluster. It is true from the start if there is nowhere to look.</summary>
-    public bool IsFinished => _isOver || !(HasJoinAddresses || lan.RemembersMembers);
+    private bool KnowsOtherServer =>
+        lan.View.Members.Any(it =>
+            it.Status == MemberStatus.Alive
+            && it.Name != lan.Name
+            && it.Tags.GetValueOrDefault("role") == MemberRoles.Server
+        );
 
     /// <summary>Tries all addresses in parallel, until the time is up.</summary>
     /// <param name="isAlone">Whether the server knows neither a leader nor another server.</param>

@@ -104,6 +104,9 @@ public sealed partial class ClusterChoice(
                 ListServers(MemberStatus.Alive, MemberStatus.Leaving),
                 ListServers(MemberStatus.Alive, MemberStatus.Leaving, MemberStatus.Failed)
             );
+
+            // An agent that sees no server may itself be cut off, so that time says nothing about its cluster's leader.
+            _leaderlessSince = servers.Alive.Count > 0 ? _leaderlessSince : null;
             var hasMoved =
                 servers.Alive.Count > 0
                 && (await TryReturnAsync(servers, stopping) || await TryMoveAsync(servers, stopping));
@@ -163,12 +166,15 @@ public sealed partial class ClusterChoice(
         }
 
         // After a network outage of this agent, gossip can find another cluster's server before it finds the own ones.
-        isAlive = isAlive || await _queries.IsAnyRunningAsync(servers.All.Where(used.Contains), stopping);
-        if (isAlive && !hasWaited)
+        var own = isAlive
+            ? Liveness.Running
+            : await _queries.CheckLivenessAsync(servers.All.Where(used.Contains), stopping);
+        if (own != Liveness.Gone && !hasWaited)
         {
             return false;
         }
 
+        isAlive = own == Liveness.Running;
         (_used, _leaderlessSince) = (other, null);
         _home ??= isAlive ? used : null;
         LogMoved(logger, isAlive ? "has had no leader for 30 seconds" : "has no live server", Describe(other, servers));

@@ -81,20 +81,27 @@ internal sealed class ClusterQueries(IRemoteServers remote, TimeProvider time)
         return largest.Cluster;
     }
 
-    /// <summary>
-    /// Whether one of the servers responds, although gossip may report it as failed. Another server at its address does
-    /// not count, and neither does Consul, which does not identify itself.
-    /// </summary>
-    public async ValueTask<bool> IsAnyRunningAsync(IEnumerable<ServerMember> servers, CancellationToken stopping)
+    /// <summary>Calls servers that gossip reports as failed, and returns the best state among them.</summary>
+    public async ValueTask<Liveness> CheckLivenessAsync(
+        IEnumerable<ServerMember> servers,
+        CancellationToken stopping
+    ) =>
+        (await Task.WhenAll(servers.Select(it => CheckLivenessAsync(it, stopping))))
+            .DefaultIfEmpty(Liveness.Gone)
+            .Max();
+
+    private async Task<Liveness> CheckLivenessAsync(ServerMember server, CancellationToken stopping)
     {
-        var results = await Task.WhenAll(
-            servers.Select(async it =>
-                await CallAsync(it, StatusMethods.RaftStats, EmptyRequest.Empty, stopping) is { } stats
-                && stats.ID == it.Id
-                && !RaftClusterId.AreDifferent(RaftClusterId.Parse(stats.RaftClusterID), it.RaftClusterId)
-            )
-        );
-        return results.Contains(true);
+        var result = await SendAsync(server, StatusMethods.RaftStats, EmptyRequest.Empty, stopping);
+        if (!result.TryGet(out var stats, out var error))
+        {
+            return error.Code == RpcErrorCode.NoResponse ? Liveness.Silent : Liveness.Gone;
+        }
+
+        var isSame =
+            stats.ID == server.Id
+            && !RaftClusterId.AreDifferent(RaftClusterId.Parse(stats.RaftClusterID), server.RaftClusterId);
+        return isSame ? Liveness.Running : Liveness.Gone;
     }
 
     private static DCSpecificRequest CreateRequest(ServerMember server) =>
@@ -105,14 +112,29 @@ internal sealed class ClusterQueries(IRemoteServers remote, TimeProvider time)
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken stopping
-    )
-    {
-        var result = await CallDeadline.RunAsync(
+    ) => (await SendAsync(server, method, request, stopping)).TryGet(out var reply, out _) ? reply : default;
+
+    private ValueTask<RpcResult<TReply>> SendAsync<TRequest, TReply>(
+        ServerMember server,
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken stopping
+    ) =>
+        CallDeadline.RunAsync(
             ended => remote.CallAsync(server.Address, method, request, ended),
             CallTimeout,
             time,
             stopping
         );
-        return result.TryGet(out var reply, out _) ? reply : default;
-    }
+}
+
+/// <summary>What a call shows about a server that gossip reports as failed, from the worst state to the best.</summary>
+internal enum Liveness
+{
+    /// <summary>The connection is refused, or another server has the address. Consul does not identify itself.</summary>
+    Gone,
+
+    /// <summary>The host may be off, or the connection may still be stuck after a network outage of this agent.</summary>
+    Silent,
+    Running,
 }

@@ -98,6 +98,15 @@ internal sealed class FollowerRole : RoleState
     /// <summary>Schedules an early election, for when all servers learn at once that there is no leader.</summary>
     public void CampaignSoon() => _campaignAt = _core.IsOnlyVoter ? _core.Now : _core.Now + _core.RandomSpread();
 
+    /// <summary>Ends the initial wait of an only voter, unless a leader has reached this server meanwhile.</summary>
+    public void StopWaiting()
+    {
+        if (_leader is null && _core.IsOnlyVoter)
+        {
+            _campaignAt = _core.AbstainsUntil = _core.Now;
+        }
+    }
+
     public void ReceiveSearchReply(RaftMessage.VoteReply reply)
     {
         if (_search?.IsCompletedBy(reply) == true)

@@ -162,6 +162,9 @@ internal sealed class RaftCore
             case RaftInput.Objected objected:
                 Objection = objected.Term;
                 break;
+            case RaftInput.WaitEnded:
+                (Role as FollowerRole)?.StopWaiting();
+                break;
             case RaftInput.RestoreReady ready:
                 // If this server has stepped down, it has already failed the request.
                 (Role as LeaderRole)?.RestoreReady(ready);

@@ -26,6 +26,9 @@ internal abstract record RaftInput
     /// </summary>
     internal sealed record Objected(Term? Term) : RaftInput;
 
+    /// <summary>The search for an existing cluster is over, so an only voter need not wait any longer.</summary>
+    internal sealed record WaitEnded : RaftInput;
+
     /// <summary>The log's writer has made everything up to this write durable.</summary>
     internal sealed record Persisted(ulong Sequence) : RaftInput;
 

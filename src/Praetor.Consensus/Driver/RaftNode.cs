@@ -251,6 +251,9 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// </summary>
     public void ObjectToLeader(Term? term) => _inbox.AddInternal(new RaftInput.Objected(term));
 
+    /// <summary>Lets an only voter elect itself now. See <see cref="RaftOptions.WaitsForLeader"/>.</summary>
+    public void StopWaitingForLeader() => _inbox.AddInternal(new RaftInput.WaitEnded());
+
     /// <summary>
     /// Hands the leadership to a voter; null for the voter with the most up-to-date log. Completes when this server no
     /// longer leads.

@@ -11,6 +11,7 @@ public sealed record RaftOptions
     /// <summary>
     /// Whether a server that starts as the only voter first waits for an election timeout. Its disk may be from before
     /// the cluster grew, and the real leader then needs that time to reach it. Otherwise the server elects itself at once.
+    /// <see cref="RaftNode.StopWaitingForLeader"/> ends the wait early.
     /// </summary>
     public bool WaitsForLeader { get; init; }
 

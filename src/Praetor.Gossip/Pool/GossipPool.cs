@@ -59,8 +59,8 @@ public sealed class GossipPool : IAsyncDisposable
     /// <summary>The pool as this member sees it; never waits.</summary>
     public PoolView View => _loop.View;
 
-    /// <summary>Whether the snapshot of an earlier run lists other members, which this member tries to rejoin.</summary>
-    public bool RemembersMembers => _rejoin.HasAddresses;
+    /// <summary>Whether the snapshot of an earlier run lists other members, and this member still tries to reach one.</summary>
+    public bool IsRejoining => !_rejoin.IsFinished;
 
     public PortTrials Trials { get; }
 

@@ -42,8 +42,9 @@ internal sealed partial class Rejoin(
 
     private int _tried;
     private volatile bool _hasJoined;
+    private volatile bool _hasGivenUp;
 
-    public bool HasAddresses => _addresses.Length > 0;
+    public bool IsFinished => _addresses.Length == 0 || _hasJoined || _hasGivenUp;
 
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -95,6 +96,7 @@ internal sealed partial class Rejoin(
         );
         if (_addresses.Length > 0 && !_hasJoined)
         {
+            _hasGivenUp = true;
             LogNotRejoined(logger, options.Pool);
         }
     }

@@ -42,17 +42,17 @@ public sealed partial class ServerConnections(
     /// </summary>
     internal const int BacklogMin = 8;
 
-    // These two connections come in addition to the ordinary ones.
+    // These connections come in addition to the ordinary ones.
     private const int VitalConnectionNumber = -1;
     private const int ProbeConnectionNumber = -2;
+    private const int NextProbeConnectionNumber = -3;
 
-    // A vital call waits this long for its connection to open, and then uses an ordinary one. For example, a firewall
+    // Vital calls wait this long after the dial for their connection to open, and then use an ordinary one. For example, a firewall
     // may let established connections continue, and drop new ones.
     private static readonly TimeSpan VitalWaitMax = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(5);
 
-    // A connection is closed after this time without a call. The probe's connection is closed at this age, so that a
-    // server that accepts no new connections fails its probes.
+    // A connection is closed after this time without a call. The probe's connection is replaced at this age.
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromSeconds(10);
 
@@ -255,7 +255,8 @@ public sealed partial class ServerConnections(
 
         try
         {
-            await reserved.Session.WaitAsync(VitalWaitMax, time, cancellationToken);
+            var rest = VitalWaitMax - time.GetElapsedTime(reserved.DialedAt);
+            await reserved.Session.WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, time, cancellationToken);
             return VitalConnectionNumber;
         }
         catch (Exception failure) when (failure is IOException or TimeoutException)
@@ -281,7 +282,7 @@ public sealed partial class ServerConnections(
                 var entry = ConnectionLocked(server, number);
                 if (entry.Calls < CallsPerConnectionMax && entry.Backlog < backlogMax)
                 {
-                    entry.UsedAt = number == ProbeConnectionNumber ? entry.UsedAt : time.GetTimestamp();
+                    entry.UsedAt = time.GetTimestamp();
                     entry.CountCalls(1, waits);
                     return new Call(entry, waits);
                 }
@@ -306,8 +307,9 @@ public sealed partial class ServerConnections(
             _replaced.Add(present);
         }
 
-        var session = number == VitalConnectionNumber ? ConnectAndPingAsync(server) : ConnectAsync(server);
-        return _servers[key] = new Entry(session) { UsedAt = time.GetTimestamp() };
+        var isPinged = number is VitalConnectionNumber or NextProbeConnectionNumber;
+        var session = isPinged ? ConnectAndPingAsync(server) : ConnectAsync(server);
+        return _servers[key] = new Entry(server, session, time.GetTimestamp());
     }
 
     // This method takes no cancellation token, because other callers wait for the same connection.
@@ -348,19 +350,59 @@ public sealed partial class ServerConnections(
         List<Entry> idle;
         lock (_gate)
         {
-            idle = [.. _replaced];
-            _replaced.Clear();
-            foreach (var (address, entry) in _servers.ToArray())
+            foreach (var (key, entry) in _servers.Where(static it => it.Value.IsIdle).ToArray())
             {
-                if (entry.IsIdle && time.GetElapsedTime(entry.UsedAt) > IdleMax)
+                if (time.GetElapsedTime(entry.UsedAt) > IdleMax)
                 {
-                    _servers.Remove(address);
-                    idle.Add(entry);
+                    RetireLocked(key);
+                }
+                else if (key.Number == ProbeConnectionNumber && time.GetElapsedTime(entry.DialedAt) > IdleMax)
+                {
+                    RenewProbeConnectionLocked(key, entry);
                 }
             }
+
+            idle = [.. _replaced];
+            _replaced.Clear();
         }
 
         return idle;
+    }
+
+    /// <summary>
+    /// Opens a new connection for the probe, and uses it from a later round on. A server that accepts no new connections
+    /// thereby fails its probes, but only if this agent has no ordinary connection on which its calls still work.
+    /// </summary>
+    private void RenewProbeConnectionLocked((string Datacenter, string Address, int Number) key, Entry current)
+    {
+        var nextKey = key with { Number = NextProbeConnectionNumber };
+        var next = _servers.GetValueOrDefault(nextKey) ?? ConnectionLocked(current.Server, NextProbeConnectionNumber);
+        if (!next.Session.IsCompleted)
+        {
+            return;
+        }
+
+        if (next.IsOpen)
+        {
+            RetireLocked(key);
+            _servers.Remove(nextKey);
+            (_servers[key], next.UsedAt) = (next, current.UsedAt);
+            return;
+        }
+
+        RetireLocked(nextKey);
+        if (_servers.GetValueOrDefault(key with { Number = 0 }) is not { IsOpen: true })
+        {
+            RetireLocked(key);
+        }
+    }
+
+    private void RetireLocked((string Datacenter, string Address, int Number) key)
+    {
+        if (_servers.Remove(key, out var entry))
+        {
+            _replaced.Add(entry);
+        }
     }
 
     [LoggerMessage(
@@ -381,7 +423,7 @@ public sealed partial class ServerConnections(
 
     /// <summary>A connection that is open or is being opened.</summary>
 #pragma warning disable VSTHRD002 // Only tasks that have completed are read.
-    private sealed class Entry(Task<ServerSession> session)
+    private sealed class Entry(ServerAddress server, Task<ServerSession> session, long dialedAt)
     {
         private int _calls;
         private int _backlog;
@@ -393,10 +435,15 @@ public sealed partial class ServerConnections(
 
         public Task<ServerSession> Session => session;
 
-        /// <summary>When the last call began. For the probe's connection, it is when the connection was opened.</summary>
-        public long UsedAt { get; set; }
+        public ServerAddress Server => server;
 
-        public bool IsUsable => !session.IsCompleted || (session.IsCompletedSuccessfully && session.Result.IsOpen);
+        public long DialedAt { get; } = dialedAt;
+
+        public long UsedAt { get; set; } = dialedAt;
+
+        public bool IsOpen => session.IsCompletedSuccessfully && session.Result.IsOpen;
+
+        public bool IsUsable => !session.IsCompleted || IsOpen;
 
         public bool IsIdle => session.IsCompleted && Calls == 0;
 

@@ -35,6 +35,9 @@ internal sealed partial class ClusterBootstrap(
     // Polling cannot miss an event, and it runs only until the cluster exists.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
+    // A single server waits for its rejoin, which takes a few milliseconds.
+    private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(20);
+
     // As in Consul, the retries follow after 1, 2, 4, 8 and 16 s.
     private const int AttemptsMax = 6;
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(16));
@@ -44,14 +47,14 @@ internal sealed partial class ClusterBootstrap(
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        if (settings.BootstrapExpect == 0)
+        if (HasLog)
         {
+            await ResumeAsync(stopping);
             return;
         }
 
-        if (HasLog)
+        if (settings.BootstrapExpect == 0)
         {
-            LogHasLog(logger);
             return;
         }
 
@@ -75,6 +78,22 @@ internal sealed partial class ClusterBootstrap(
         // The leader usually adds a server before that server has queried the Raft peers.
         var leader = raft.View.Leader?.Id;
         LogAddedToCluster(logger, ListServers().FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
+    }
+
+    /// <summary>Lets a server that is the only voter in its log elect itself when the search is over.</summary>
+    private async Task ResumeAsync(CancellationToken stopping)
+    {
+        if (settings.BootstrapExpect > 0)
+        {
+            LogHasLog(logger);
+        }
+
+        while (!seams.HasSearched())
+        {
+            await Task.Delay(SearchInterval, seams.Time, stopping);
+        }
+
+        raft.StopWaitingForLeader();
     }
 
     /// <summary>

@@ -121,7 +121,7 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
         var join = config.Join;
         var lan = Loop(pools.Lan, "LAN", new JoinSettings(join.RetryJoin, join.RetryInterval, join.RetryMax));
         background.Run("join LAN", JoinLanAsync, stopping);
-        if (role is ServerRole { Search: { IsFinished: false } search })
+        if (role is ServerRole { Search: var search })
         {
             background.Run(
                 "cluster search",

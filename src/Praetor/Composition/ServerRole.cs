@@ -96,7 +96,7 @@ internal sealed class ServerRole : IAgentRole
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
         _absenceMax = config.Node.ServerRejoinAgeMax;
         _outgoing = new OutgoingCalls(config, tls, loggers, meters);
-        var raft = BuildRaftOptions(config, _id) with { WaitsForLeader = search.HasJoinAddresses };
+        var raft = BuildRaftOptions(config, _id) with { WaitsForLeader = !search.IsFinished };
         _conversion = new(disk, raft, TimeProvider.System, new Random(), loggers.CreateLogger<ConsulConversion>());
         _server = new PraetorServer(
             BuildSettings(config),

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Membership;
+using Praetor.Foundation.Storage;
 using Praetor.TestKit.Pools;
 using Xunit;
 using PoolWorld = Praetor.TestKit.Pools.PoolWorld;
@@ -24,7 +25,7 @@ public sealed class ClusterSearchTests
         {
             var search = Create(world.Start(1, port: 8301), addresses);
 
-            Assert.Equal((searches, !searches), (search.HasJoinAddresses, search.IsFinished));
+            Assert.Equal(!searches, search.IsFinished);
             return Task.CompletedTask;
         });
 
@@ -44,6 +45,38 @@ public sealed class ClusterSearchTests
             await world.PassAsync(Duration * 0.2);
             Assert.True(search.IsFinished);
             await running;
+        });
+
+    /// <summary>Bug: the first server from <c>init</c> has no join addresses, and elected itself from an old disk snapshot.</summary>
+    [Theory]
+    [InlineData("consul", false)]
+    [InlineData("node", true)]
+    public void Server_without_join_addresses_waits_only_if_its_rejoin_finds_another_server(
+        string role,
+        bool isFinished
+    ) =>
+        _world.Run(async world =>
+        {
+            var disk = new MemoryDisk();
+            var tags = new Dictionary<string, string> { ["role"] = role };
+            var other = world.Start(2, options => options with { Member = options.Member with { Tags = tags } });
+            var before = Start();
+            await before.JoinAsync(other);
+            await world.PassAsync(Duration);
+            await before.StopAsync();
+
+            var search = Create(Start());
+            var wasFinished = search.IsFinished;
+            for (var round = 0; round < 100; round++)
+            {
+                await world.PassAsync(TimeSpan.FromMilliseconds(1));
+                wasFinished |= search.IsFinished && !isFinished;
+            }
+
+            Assert.Equal((false, isFinished), (wasFinished, search.IsFinished));
+
+            PoolMember Start() =>
+                world.Start(1, static options => options with { SnapshotPath = "serf/local.snapshot" }, disk);
         });
 
     private ClusterSearch Create(PoolMember member, params string[] addresses) =>

@@ -161,6 +161,34 @@ public sealed class ClusterChoiceTests : IRemoteServers
             await AssertUsesAsync([1], seconds: 120);
         });
 
+    /// <summary>Bug: the agent's own outage counted as time without a leader, and its old connection was still stuck.</summary>
+    [Fact]
+    public void Agent_does_not_move_after_a_network_outage_of_its_own() =>
+        Run(async () =>
+        {
+            var own = await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1]);
+            var other = await StartServerAsync(2, Other, 2);
+
+            own.IsSilent = true;
+            _world.Network.GetSide = it => it.Equals(own.Member.Address.Address) ? 1 : 0;
+            await _world.PassAsync(TimeSpan.FromSeconds(10));
+            other.IsSilent = true;
+            _world.Network.GetSide = static it => it.GetAddressBytes()[^1];
+            await AssertUsesAsync([], seconds: 120);
+
+            other.IsSilent = false;
+            _world.Network.GetSide = it => it.Equals(own.Member.Address.Address) ? 1 : 0;
+            await Client.JoinAsync(other.Member);
+            await AssertUsesAsync([], seconds: 20);
+
+            own.IsSilent = false;
+            _world.Network.GetSide = static _ => 0;
+            await Client.JoinAsync(own.Member);
+            await AssertUsesAsync([1]);
+            Assert.Equal(0, _moves);
+        });
+
     /// <summary>Bug: new agents chose the newest cluster, which was a server that had been installed again.</summary>
     [Theory]
     [InlineData(3, 5, 1)]
@@ -280,6 +308,11 @@ public sealed class ClusterChoiceTests : IRemoteServers
             return new(new RpcError(RpcErrorCode.ServerUnreachable, "connection refused"));
         }
 
+        if (called.IsSilent)
+        {
+            return new(new RpcError(RpcErrorCode.NoResponse, "timeout"));
+        }
+
         var peers = called
             .Peers.Select(it => method.Name == StatusMethods.RaftServerIds.Name ? $"id-{it}" : $"10.0.0.{it}:8300")
             .ToList();
@@ -386,6 +419,8 @@ public sealed class ClusterChoiceTests : IRemoteServers
     private sealed record Server(PoolMember Member, ServerMember Announced)
     {
         public int[] Peers { get; set; } = [];
+
+        public bool IsSilent { get; set; }
 
         public int Voters { get; set; } = 1;
 

@@ -1,3 +1,4 @@
+using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
 using Xunit;
 
@@ -19,6 +20,13 @@ public sealed class OnlyVoterTests
         Assert.Equal(new Term(1), bench.Tick(0.99).Core.Term);
         Assert.Equal(new Term(2), bench.Tick(0.02).Core.Term);
     }
+
+    [Fact]
+    public void End_of_the_search_ends_the_wait() =>
+        Assert.Equal(
+            new Term(2),
+            new CoreBench("a", waitsForLeader: true).Step(new RaftInput.WaitEnded()).Tick(0).Core.Term
+        );
 
     [Fact]
     public void Higher_term_without_a_leader_does_not_end_the_wait()

@@ -58,16 +58,45 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
         var first = ProbeAsync();
         await ServeNextAsync();
         await first;
+        var old = _loops[^1];
 
         var second = ServeNextAsync();
-        while (!second.IsCompleted)
+        while (!old.IsCompleted)
         {
-            _clock.Advance(TimeSpan.FromSeconds(10));
-            await ProbeAsync();
+            _clock.Advance(TimeSpan.FromSeconds(1));
+            Assert.Null((await ProbeAsync()).Error);
         }
 
         await second;
         Assert.True(_clock.GetElapsedTime(0) > TimeSpan.FromMinutes(2));
+    }
+
+    /// <summary>Bug: a firewall for new connections deposed a leader whose established connections all worked.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Server_without_new_connections_passes_its_probes_only_while_ordinary_calls_work(bool hasOrdinary)
+    {
+        _loops.Add(_connections.RunAsync(_stop.Token));
+        var probe = ProbeAsync();
+        await ServeNextAsync();
+        await probe;
+        if (hasOrdinary)
+        {
+            var write = WriteAsync(KvOp.Set);
+            await ServeNextAsync();
+            await write;
+        }
+
+        _listener.Stop();
+        var passes = true;
+        while (passes && (!hasOrdinary || _clock.GetElapsedTime(0) < TimeSpan.FromMinutes(10)))
+        {
+            _clock.Advance(TimeSpan.FromSeconds(1));
+            passes = (await ProbeAsync()).Error is null && (!hasOrdinary || (await WriteAsync(KvOp.Set)).Value);
+        }
+
+        Assert.Equal(hasOrdinary, passes);
     }
 
     /// <summary>Bug: no session could be created at a leader that kept its connections but accepted no new ones.</summary>
@@ -92,6 +121,7 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
         }
 
         Assert.True((await acquire).Value);
+        Assert.True(isClosed || (await WriteAsync(KvOp.Lock)).Value, "The next call does not wait for the same dial.");
     }
 
     /// <summary>Bug: renewals waited for nine seconds behind large replies, and sessions expired.</summary>
