@@ -56,7 +56,9 @@ class Job:
         return Path(f"/proc/{self.program}").exists()
 
     def list_children(self):
-        return [it for path in Path(f"/proc/{self.lock.pid}/task").glob("*/children") for it in path.read_text().split()]
+        return [
+            it for path in Path(f"/proc/{self.lock.pid}/task").glob("*/children") for it in path.read_text().split()
+        ]
 
 
 STOPS = {
