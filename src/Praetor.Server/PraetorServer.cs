@@ -321,6 +321,12 @@ public sealed record ServerSeams
     /// <summary>Opens the location of a backup plan; null for a server that takes no backups.</summary>
     public Func<BackupPlace, IBackupStore>? CreateBackupStore { get; init; }
 
+    /// <summary>
+    /// Returns the field of a config entry that cannot be rendered for proxies, with the cause, or null. The executable
+    /// supplies the xDS renderer, which a server does not reference. Thread-safe.
+    /// </summary>
+    public Func<ConfigEntry, string?> ValidateRendering { get; init; } = static _ => null;
+
     /// <summary>Probes external services; null for a server that runs no checks.</summary>
     public IExternalProber? Prober { get; init; }
 

@@ -81,7 +81,7 @@ internal sealed class ServerCore
         VersionGate = new VersionGate(Raft, VersionLimits, settings, Logger<VersionGate>());
         Proposals = new Proposals(Raft, Store, Quota, VersionGate);
         RecordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        ConfigEntryWrites = new ConfigEntryWrites(Store, Proposals, VersionLimits);
+        ConfigEntryWrites = new ConfigEntryWrites(Store, Proposals, VersionLimits, seams.ValidateRendering);
 
         Methods = new MethodTable(Metrics.Methods);
         LeaderTasks = new LeaderTasks(seams.Threads, Time);

@@ -31,6 +31,7 @@ internal static class ConfigEntriesFeature
         var bootstrap = new ConfigEntryBootstrap(
             core.Store,
             core.Proposals,
+            core.ConfigEntryWrites,
             core.Settings,
             core.Logger<ConfigEntryBootstrap>()
         );

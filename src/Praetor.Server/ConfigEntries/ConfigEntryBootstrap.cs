@@ -15,6 +15,7 @@ namespace Praetor.Server.ConfigEntries;
 internal sealed partial class ConfigEntryBootstrap(
     StateStore store,
     Proposals proposals,
+    ConfigEntryWrites writes,
     ServerSettings settings,
     ILogger<ConfigEntryBootstrap> logger
 )
@@ -47,6 +48,7 @@ internal sealed partial class ConfigEntryBootstrap(
         {
             var result =
                 EntryLimits.ValidateChainSize(store.View().EntrySet(null).Value, entry)
+                ?? writes.ValidateRendering(entry)
                 ?? await proposals.ProposeConditionalAsync(
                     MessageType.ConfigEntry,
                     // Use check-and-set, in case a client has created the config entry meanwhile.

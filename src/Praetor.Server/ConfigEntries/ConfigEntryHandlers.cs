@@ -109,7 +109,7 @@ internal sealed class ConfigEntryHandlers(
         }
 
         var op = request.Op == ConfigEntryOp.UpsertCas ? ConfigEntryOp.UpsertCas : ConfigEntryOp.Upsert;
-        if (limits.Validate(entry) is not { } fault)
+        if ((limits.Validate(entry) ?? writes.ValidateRendering(entry)) is not { } fault)
         {
             return await ProposeAsync(request with { Entry = entry, Op = op }, caller);
         }

@@ -1,5 +1,7 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
 using Praetor.Mesh.Entries;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Versions;
@@ -11,10 +13,21 @@ namespace Praetor.Server.ConfigEntries;
 /// Serializes clients' changes to config entries and intentions, so that the leader checks <see cref="EntryLimits"/>
 /// against the state to which the change is applied. Concurrent changes could otherwise exceed a limit together.
 /// </summary>
-internal sealed class ConfigEntryWrites(StateStore store, Proposals proposals, VersionLimits versions)
+internal sealed class ConfigEntryWrites(
+    StateStore store,
+    Proposals proposals,
+    VersionLimits versions,
+    Func<ConfigEntry, string?> validateRendering
+)
 {
     /// <summary>No client changes a config entry or an intention while another write holds this lock.</summary>
     public WriteLock WriteLock { get; } = new();
+
+    /// <summary>Returns the error for a normalized config entry that proxies could not use, or null.</summary>
+    public RpcError? ValidateRendering(ConfigEntry entry) =>
+        validateRendering(entry) is { } fault
+            ? RpcError.Invalid($"Proxies cannot use {entry.Kind} {GoQuote.Quote(entry.Name)}: {fault}")
+            : null;
 
     /// <summary>Runs a change after the earlier changes have finished.</summary>
     /// <param name="permissions">The caller's permissions.</param>

@@ -2,6 +2,7 @@ using Praetor.Foundation.Ids;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -90,10 +91,22 @@ internal sealed class IntentionWriteHandler(
             mutation is not null
             && (
                 limits.Validate(request.Op, mutation)
+                ?? ValidateRendering(requested.DestinationName, mutation.Value?.Value)
                 ?? await proposals.WriteAsync(MessageType.Intention, command, caller.Author, CancellationToken.None)
             )
                 is { } error
             ? error
             : id;
     }
+
+    /// <summary>Checks only the written source, so that a stored mistake in another source holds back no intention.</summary>
+    private RpcError? ValidateRendering(string destination, IntentionSource? source) =>
+        source is null
+            ? null
+            : writes.ValidateRendering(
+                ConfigEntry.Create(
+                    ConfigEntryKinds.ServiceIntentions,
+                    new ServiceIntentions { Name = destination, Sources = [source] }
+                )
+            );
 }

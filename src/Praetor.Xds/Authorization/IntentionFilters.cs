@@ -32,7 +32,7 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
         var rules = new RbacRules(context, Subject, issuers: null).Build(intentions, new(roots.TrustDomain, Peers));
         context.Budget.Charge(rules.CalculateSize());
         return ListenerStyle.CreateFilter(
-            "envoy.filters.network.rbac",
+            RbacRules.NetworkFilterName,
             new NetworkRbac { Rules = rules, StatPrefix = "connect_authz" }
         );
     }

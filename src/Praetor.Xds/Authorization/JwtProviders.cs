@@ -24,8 +24,8 @@ namespace Praetor.Xds.Authorization;
 internal sealed record KnownProviders(IReadOnlyDictionary<string, Authn.JwtProvider> ByName, ResourceSet Clusters);
 
 /// <summary>
-/// Translates all <c>jwt-provider</c> config entries. A provider that Envoy would reject is omitted, and requests that
-/// require it are denied.
+/// Translates all <c>jwt-provider</c> config entries. A provider that Envoy would reject, or that has no keys, is omitted.
+/// The requests that require it are denied.
 /// </summary>
 internal sealed record JwtProviders : Derived<KnownProviders>
 {
@@ -116,13 +116,10 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         {
             try
             {
-                var provider = EnvoyRules.Checked(BuildProvider(entry));
-                if (entry.JsonWebKeySet?.Remote is { } remote)
+                if (Translate(entry, clusters) is { } provider)
                 {
-                    clusters.Add(BuildCluster(entry.Name, remote));
+                    byName[entry.Name] = provider;
                 }
-
-                byName[entry.Name] = provider;
             }
             catch (RenderException fault)
             {
@@ -131,6 +128,23 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         }
 
         return new KnownProviders(byName, clusters);
+    }
+
+    /// <summary>Translates one provider. Returns null if its inline key set is empty, which Envoy would reject.</summary>
+    /// <param name="entry">The provider's config entry.</param>
+    /// <param name="clusters">Gets the cluster for remote keys.</param>
+    /// <exception cref="RenderException">Envoy would reject the provider or its cluster.</exception>
+    public static Authn.JwtProvider? Translate(JwtProvider entry, ResourceSet clusters)
+    {
+        var provider = EnvoyRules.Checked(BuildProvider(entry));
+        if (entry.JsonWebKeySet?.Remote is { } remote)
+        {
+            clusters.Add(BuildCluster(entry.Name, remote));
+        }
+
+        return provider.LocalJwks is { HasInlineString: true } keys && !KeySets.HasKeys(keys.InlineString)
+            ? null
+            : provider;
     }
 
     private static Authn.JwtProvider BuildProvider(JwtProvider entry)

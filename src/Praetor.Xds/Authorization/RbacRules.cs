@@ -30,6 +30,7 @@ namespace Praetor.Xds.Authorization;
 internal sealed class RbacRules(RenderContext context, string subject, IReadOnlyDictionary<string, string>? issuers)
 {
     public const string HttpFilterName = "envoy.filters.http.rbac";
+    public const string NetworkFilterName = "envoy.filters.network.rbac";
 
     private const string Allow = "allow";
 
@@ -135,7 +136,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
 
     /// <summary>The rules that allow the requests which meet all requirements, from any caller.</summary>
     /// <param name="requirements">At least one, each with a provider.</param>
-    /// <exception cref="RenderException">A provider is not usable.</exception>
+    /// <exception cref="RenderException">Envoy would reject a claim.</exception>
     public RBAC Requiring(IEnumerable<JwtRequirement> requirements)
     {
         Principal[] tokens =
@@ -195,7 +196,8 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     private (Principal?, Policy?) Denied(Principal caller) => (_allowsByDefault ? caller : null, null);
 
     /// <summary>Matches the requests that do not get the default action.</summary>
-    private List<Permission> BuildPermissions(IReadOnlyList<PermissionRule> rules)
+    /// <exception cref="RenderException">Envoy would reject a permission, or the rules are too large.</exception>
+    public List<Permission> BuildPermissions(IReadOnlyList<PermissionRule> rules)
     {
         var (exceptions, earlier, earlierBytes) = (new List<Permission>(), new List<Permission>(), 0L);
         foreach (var rule in rules)
@@ -255,14 +257,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
         return some([
             .. providers.Select(provider =>
                 ofProvider(
-                    BuildClaim(
-                        provider,
-                        ["iss"],
-                        issuers?.GetValueOrDefault(provider.Name)
-                            ?? throw new RenderException(
-                                $"there is no usable jwt-provider {GoQuote.Quote(provider.Name)}"
-                            )
-                    ),
+                    BuildVerified(provider),
                     [
                         .. (provider.VerifyClaims ?? []).Select(claim =>
                             BuildClaim(provider, claim.Path ?? [], claim.Value)
@@ -271,6 +266,23 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
                 )
             ),
         ]);
+    }
+
+    /// <summary>
+    /// Matches the requests with a token that the provider has verified. No request matches if the provider is not usable,
+    /// because the JWT filter then stores no claims for it.
+    /// </summary>
+    private MetadataMatcher BuildVerified(RequiredJwtProvider provider)
+    {
+        var issuer = issuers?.GetValueOrDefault(provider.Name);
+        if (issuer is null)
+        {
+            context.Note(
+                $"{subject}: there is no usable jwt-provider {GoQuote.Quote(provider.Name)}, so the requests that need it are denied"
+            );
+        }
+
+        return BuildClaim(provider, ["iss"], issuer ?? "");
     }
 
     private MetadataMatcher BuildClaim(RequiredJwtProvider provider, IReadOnlyList<string> path, string value)

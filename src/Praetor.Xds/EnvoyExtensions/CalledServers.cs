@@ -49,7 +49,7 @@ internal static class CalledServers
     }
 
     public static IEnumerable<Header> ToHeaders(IReadOnlyList<HeaderArgument>? headers) =>
-        (headers ?? []).Select(static it => new Header { Key = it.Key, Value = it.Value });
+        (headers ?? []).Select(static it => new Header { Key = it.Key, Value = FormatOperators.Checked(it.Value) });
 
     /// <summary>Converts the retry settings. If none is set, returns null to select Envoy's default.</summary>
     public static RetryPolicy? BuildRetries(ExtensionRetries retries) =>
@@ -76,7 +76,7 @@ internal static class CalledServers
         var clusters = draft.Before[ResourceType.Cluster];
         if (target.Service.Name.Length > 0 || target.Address() is not var (host, port))
         {
-            return FindUpstreamCluster(clusters.Values, target.Service.Name);
+            return draft.IsSample ? target.Service.Name : FindUpstreamCluster(clusters.Values, target.Service.Name);
         }
 
         // Choose an unused name, because an earlier extension of the same kind may call another address.

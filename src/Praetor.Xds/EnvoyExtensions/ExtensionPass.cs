@@ -15,13 +15,15 @@ namespace Praetor.Xds.EnvoyExtensions;
 /// </summary>
 internal static class ExtensionPass
 {
-    // The budget for all extensions of a proxy, which is enough to copy about 4,000 upstreams. It is separate from the
-    // proxy's budget, because a proxy that exceeds its own budget would keep its old intentions.
-    private const long BytesMax = 32 * 1024 * 1024;
+    /// <summary>
+    /// The budget for all extensions of a proxy, which is enough to copy about 4,000 upstreams. It is separate from the
+    /// proxy's budget, because a proxy that exceeds its own budget would keep its old intentions.
+    /// </summary>
+    public const long BytesMax = 32 * 1024 * 1024;
 
     /// <summary>
-    /// Returns the changed resources. If a required extension fails, the result rejects the stream, because that
-    /// extension may be responsible for authorization.
+    /// Returns the changed resources. If a valid, required extension does not fit this proxy, the result rejects the
+    /// stream, as in Consul. <see cref="InvalidExtensions"/> replaces an extension that fits no proxy.
     /// </summary>
     /// <param name="context">Provides the decoded extensions and collects notes.</param>
     /// <param name="proxy">A sidecar or a gateway.</param>
@@ -51,7 +53,7 @@ internal static class ExtensionPass
                 {
                     budget.Charge(resources.IndexBytes);
                     var draft = new ResourceDraft(proxy, resources, budget, decoded.Extension.Required);
-                    Change(context, draft, decoded);
+                    ChangeOrReplace(context, draft, decoded);
                     resources = draft.Finish();
                     if (draft.BlockedPort is { } port)
                     {
@@ -108,9 +110,23 @@ internal static class ExtensionPass
         && VersionConstraints.Hold(decoded.Extension.ConsulVersion, Version.Parse(Release.ConsulVersion))
         && (envoy is null || VersionConstraints.Hold(decoded.Extension.EnvoyVersion, envoy));
 
-    private static void Change(RenderContext context, ResourceDraft draft, DecodedExtension decoded)
+    private static void ChangeOrReplace(RenderContext context, ResourceDraft draft, DecodedExtension decoded)
     {
-        switch (decoded.Arguments)
+        if (decoded.Fault is { } fault)
+        {
+            InvalidExtensions.Replace(context, draft, decoded.Extension, fault);
+        }
+        else
+        {
+            Change(context, draft, decoded.Arguments);
+        }
+    }
+
+    /// <summary>Applies one extension to a draft.</summary>
+    /// <exception cref="RenderException">The extension is invalid, or does not fit the draft's resources.</exception>
+    public static void Change(RenderContext context, ResourceDraft draft, IExtensionArguments? arguments)
+    {
+        switch (arguments)
         {
             case LuaArguments lua:
                 CodeFilters.Add(draft, lua);
@@ -134,16 +150,14 @@ internal static class ExtensionPass
                 throw new RenderException(
                     "Praetor cannot configure a proxy to invoke AWS Lambda functions. Remove the extension."
                 );
-            default:
-                throw new RenderException(decoded.Fault);
         }
     }
 
     /// <summary>
-    /// The arguments are null if they are invalid. A Consul server or a registration can supply arguments that Praetor
-    /// rejects in a config entry.
+    /// The fault is null if the extension is valid, and the arguments are null if they cannot be decoded. A Consul server or
+    /// a registration can supply an extension that Praetor rejects in a config entry.
     /// </summary>
-    private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string Fault);
+    private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string? Fault);
 
     /// <summary>
     /// This is a separate node, so that a megabyte of arguments is not decoded again for each change of an intention.
@@ -152,13 +166,17 @@ internal static class ExtensionPass
     {
         public override string Subject => $"the extensions of {GoQuote.Quote(Proxy.Service.ID)}";
 
-        protected override IReadOnlyList<DecodedExtension>? Render(RenderContext context) =>
-            [
-                .. (Proxy.Service.Proxy.EnvoyExtensions ?? []).Select(static it => new DecodedExtension(
-                    it,
-                    EnvoyExtensionRules.ParseArguments(it, out var fault),
-                    NodeState.Shorten(fault ?? "")
-                )),
-            ];
+        protected override IReadOnlyList<DecodedExtension>? Render(RenderContext context)
+        {
+            var budget = new RenderBudget(ExtensionPass.BytesMax);
+            return [.. (Proxy.Service.Proxy.EnvoyExtensions ?? []).Select(it => Decode(context, it, budget))];
+        }
+
+        private static DecodedExtension Decode(RenderContext context, EnvoyExtension extension, RenderBudget budget)
+        {
+            var arguments = EnvoyExtensionRules.ParseArguments(extension, out var fault);
+            fault ??= InvalidExtensions.Validate(context, arguments, budget);
+            return new DecodedExtension(extension, arguments, fault is null ? null : NodeState.Shorten(fault));
+        }
     }
 }

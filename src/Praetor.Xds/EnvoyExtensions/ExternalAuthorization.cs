@@ -65,14 +65,16 @@ internal static class ExternalAuthorization
         filter.ClearRouteCache = config.ClearRouteCache == true;
         filter.MetadataContextNamespaces.Add((config.MetadataContextNamespaces ?? []).Union([CallerNamespace]));
         filter.StatusOnError = config.StatusOnError is { } status ? new HttpStatus { Code = (StatusCode)status } : null;
-        filter.WithRequestBody = config.WithRequestBody is { } body
-            ? new BufferSettings
-            {
-                MaxRequestBytes = uint.CreateSaturating(body.MaxRequestBytes),
-                AllowPartialMessage = body.AllowPartialMessage,
-                PackAsBytes = body.PackAsBytes,
-            }
-            : null;
+        // As in Consul, an empty block counts as absent.
+        filter.WithRequestBody =
+            config.WithRequestBody is { } body && body != ExtAuthzRequestBody.Empty
+                ? new BufferSettings
+                {
+                    MaxRequestBytes = uint.CreateSaturating(body.MaxRequestBytes),
+                    AllowPartialMessage = body.AllowPartialMessage,
+                    PackAsBytes = body.PackAsBytes,
+                }
+                : null;
         return filter;
     }
 

@@ -73,7 +73,8 @@ internal sealed class ListenerChange(ResourceDraft draft)
             catch (RenderException fault)
             {
                 throw new RenderException(
-                    $"error patching listener filter chain {GoQuote.Quote(resource.Name)}: error patching filters: {fault.Message}"
+                    $"error patching listener filter chain {GoQuote.Quote(resource.Name)}: error patching filters: {fault.Message}",
+                    fault
                 );
             }
         }

@@ -58,14 +58,20 @@ internal static class OtelLog
                         FilterStateObjectsToLog = { config.FilterStateObjectsToLog ?? [] },
                         GrpcStreamRetryPolicy = CalledServers.BuildRetries(config.RetryPolicy),
                     },
-                    Body = config.Body.Length > 0 ? new AnyValue { StringValue = config.Body } : null,
-                    Attributes = BuildAttributes(config.Attributes),
-                    ResourceAttributes = BuildAttributes(config.ResourceAttributes),
+                    Body =
+                        config.Body.Length > 0
+                            ? new AnyValue { StringValue = FormatOperators.Checked(config.Body) }
+                            : null,
+                    Attributes = BuildAttributes(config.Attributes, FormatOperators.Checked),
+                    ResourceAttributes = BuildAttributes(config.ResourceAttributes, static it => it),
                 }
             ),
         };
 
-    private static KeyValueList? BuildAttributes(IReadOnlyDictionary<string, string>? attributes) =>
+    private static KeyValueList? BuildAttributes(
+        IReadOnlyDictionary<string, string>? attributes,
+        Func<string, string> check
+    ) =>
         attributes is not { Count: > 0 }
             ? null
             : new KeyValueList
@@ -74,10 +80,10 @@ internal static class OtelLog
                 {
                     attributes
                         .OrderBy(static it => it.Key, StringComparer.Ordinal)
-                        .Select(static it => new KeyValue
+                        .Select(it => new KeyValue
                         {
                             Key = it.Key,
-                            Value = new AnyValue { StringValue = it.Value },
+                            Value = new AnyValue { StringValue = check(it.Value) },
                         }),
                 },
             };

@@ -31,6 +31,9 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
     /// </summary>
     public bool FailsOpen => !isRequired && BlockedPort is null;
 
+    /// <summary>Whether the resources belong to no real proxy, so that an extension may call any upstream.</summary>
+    public bool IsSample { get; init; }
+
     public IEnumerable<Assignment> Assignments { get; set; } = before.Assignments;
 
     /// <summary>Changes a copy of a resource in <see cref="Before"/>. Call it at most once for each resource.</summary>

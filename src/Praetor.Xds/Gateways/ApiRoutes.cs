@@ -89,20 +89,23 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                     var made = ApiRule.BuildRoute(context, frontend, rule, subject, budget);
                     budget.Charge(hosts * Math.Max(1, rule.Matches?.Count ?? 0) * made.CalculateSize());
                     policies.Guard(made, requirements);
-                    return EnvoyRules.Checked(made);
+                    return made;
                 }
             );
             foreach (var match in rule.Matches is { Count: > 0 } matches ? matches : [AllRequests])
             {
                 var consequence =
                     requirements.Count > 0 ? "returns 500 for all requests that match no earlier route" : "is left out";
-                var condition = context.Attempt($"a match of {subject} {consequence}", () => BuildCondition(match));
+                var condition = context.Attempt(
+                    $"a match of {subject} {consequence}",
+                    () => BuildCondition(match, context.Budget)
+                );
                 if (condition is not null || requirements.Count > 0)
                 {
                     var route =
-                        (condition is null ? null : served?.Clone())
-                        ?? new Route { DirectResponse = new() { Status = 500 } };
-                    route.Match = condition ?? BuildCondition(AllRequests);
+                        condition is not null && served is not null
+                            ? new Route(served) { Match = condition }
+                            : ChainRoutes.BuildFailure(condition ?? ChainRoutes.MatchAll());
                     context.Budget.Charge(route.CalculateSize());
                     routes.Add((match, route));
                 }
@@ -112,7 +115,8 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         return routes;
     }
 
-    private RouteMatch BuildCondition(HttpRouteMatch match)
+    /// <exception cref="RenderException">Envoy would reject the match, or it exceeds the budget.</exception>
+    public static RouteMatch BuildCondition(HttpRouteMatch match, RenderBudget budget)
     {
         var http = new HttpRequestMatch
         {
@@ -141,7 +145,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 }),
             ],
         };
-        return EnvoyRules.Checked(ChainRoutes.BuildMatch(http, context.Budget));
+        return ChainRoutes.BuildMatch(http, budget);
 
         static string GetValue(NamedValueMatch condition, string kind) =>
             condition.Match == kind ? condition.Value : "";

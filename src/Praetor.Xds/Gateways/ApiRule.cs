@@ -55,6 +55,13 @@ internal static class ApiRule
             [var step] => ChainRoutes.BuildAction(step.Chain, step.Node, budget),
             _ => BuildSplit(steps, budget),
         };
+        return BuildRoute(action, rule, own);
+    }
+
+    /// <summary>Creates a route for all requests with the filters of a rule and of one of its services.</summary>
+    /// <exception cref="RenderException">Envoy would reject the route.</exception>
+    public static Route BuildRoute(RouteAction action, HttpRouteRule rule, HttpRouteService own)
+    {
         var retries = own.Filters.RetryFilter ?? rule.Filters.RetryFilter ?? RetryFilter.Empty;
         var timeouts = own.Filters.TimeoutFilter ?? rule.Filters.TimeoutFilter ?? TimeoutFilter.Empty;
         var destination = new ServiceRouteDestination
@@ -69,7 +76,7 @@ internal static class ApiRule
             RequestHeaders = Joined([.. rule.Filters.Headers ?? [], .. own.Filters.Headers ?? []]),
             ResponseHeaders = Joined([.. rule.ResponseFilters.Headers ?? [], .. own.ResponseFilters.Headers ?? []]),
         };
-        return ChainRoutes.BuildRoute(new RouteMatch { Prefix = "/" }, action, destination);
+        return ChainRoutes.BuildRoute(ChainRoutes.MatchAll(), action, destination);
     }
 
     /// <summary>

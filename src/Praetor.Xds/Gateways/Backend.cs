@@ -20,8 +20,7 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 
 /// <summary>
 /// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects
-/// the whole configuration if one route is invalid or lacks its cluster. A service with faulty config entries therefore
-/// keeps its last matching routes and clusters.
+/// the whole configuration if one route lacks its cluster.
 /// </summary>
 internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backend>
 {
@@ -41,11 +40,8 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
     /// </summary>
     public Backend? AddTo(ResourceSet resources, RenderContext context)
     {
-        var (latest, backend) = (context.Read(Clusters), context.Read(this));
-
-        // Add the latest clusters first, so that a service with invalid routes still gets a renewed leaf certificate.
-        resources.Add(latest);
-        resources.Add(backend?.Clusters == latest ? null : backend?.Clusters);
+        var backend = context.Read(this);
+        resources.Add(backend?.Clusters);
         return backend;
     }
 
@@ -63,17 +59,18 @@ internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backe
         var resolvers = (chain.Nodes?.Values ?? []).Where(static it => it.Resolver is not null);
         if (!resolvers.All(it => clusters[ResourceType.Cluster].ContainsKey(chain.GetCluster(it))))
         {
-            throw new RenderException("a cluster of its routes is missing");
+            // The clusters have kept their last value, so the routes must keep theirs.
+            throw new TooLargeException("its clusters are too large");
         }
 
         // The gateway must know the size of the routes before it encodes them.
-        var routes = ChainRoutes.Build(chain, context.Budget);
+        var routes = ChainRoutes.Build(context, chain);
         foreach (var header in Clusters.IsExported ? ExportedHeaders.Protect(routes) : [])
         {
             context.Note($"{Subject}: a mesh gateway does not change the request header {GoQuote.Quote(header)}");
         }
 
         context.Budget.Charge(routes.Sum(static it => (long)it.CalculateSize()));
-        return new Backend(chain, clusters, routes.ConvertAll(EnvoyRules.Checked));
+        return new Backend(chain, clusters, routes);
     }
 }

@@ -146,14 +146,10 @@ internal sealed class IngressProxy(
             .OrderBy(static it => NameCase.Lower(it.Name), StringComparer.Ordinal);
     }
 
-    private VirtualHost? BuildHost(IngressService service)
-    {
-        if (Reach(service) is not { } backend)
-        {
-            return null;
-        }
-
-        var host = EnvoyRules.Checked(
+    /// <summary>Creates a service's virtual host with its header changes, and without routes.</summary>
+    /// <exception cref="RenderException">Envoy would reject the virtual host.</exception>
+    public static VirtualHost BuildEmptyHost(IngressService service) =>
+        EnvoyRules.Checked(
             new VirtualHost
             {
                 Name = service.Name,
@@ -164,9 +160,22 @@ internal sealed class IngressProxy(
                 ResponseHeadersToRemove = { service.ResponseHeaders?.Remove ?? [] },
             }
         );
+
+    private VirtualHost? BuildHost(IngressService service)
+    {
+        if (Reach(service) is not { } backend)
+        {
+            return null;
+        }
+
         var budget = frontend.GetOrAddRouteBudget(service.Name);
         budget.ThrowIfUsedUp();
-        host.Routes.Add(backend.Routes);
+        var valid = context.Attempt(
+            $"the service {GoQuote.Quote(service.Name)} responds with status 500",
+            () => BuildEmptyHost(service)
+        );
+        var host = valid ?? BuildEmptyHost(service with { RequestHeaders = null, ResponseHeaders = null });
+        host.Routes.Add(valid is null ? [ChainRoutes.BuildFailure(ChainRoutes.MatchAll())] : backend.Routes);
         budget.Charge(host.CalculateSize());
         return host;
     }

@@ -74,12 +74,14 @@ internal sealed class JwtPolicies
     }
 
     /// <summary>Makes a route deny the requests that do not meet the requirements.</summary>
-    /// <exception cref="RenderException">A provider is not usable.</exception>
+    /// <exception cref="RenderException">Envoy would reject a claim.</exception>
     public void Guard(Route route, IReadOnlyList<JwtRequirement> requirements)
     {
         if (requirements.Count > 0)
         {
-            var rules = new RbacRules(_context, subject: "", _issuers).Requiring(requirements);
+            var rules = new RbacRules(_context, "the JWT requirements of the gateway", _issuers).Requiring(
+                requirements
+            );
             route.TypedPerFilterConfig[RbacRules.HttpFilterName] = Basics.Pack(
                 new HttpRbac.RBACPerRoute { Rbac = new HttpRbac.RBAC { Rules = rules } }
             );

@@ -34,8 +34,8 @@ internal sealed record Entrance(string Name, FilterChain Chain, ResourceSet Reso
 /// </summary>
 /// <remarks>
 /// The node does not wait for data that the token may not read, because that would block all other services. It also
-/// never fails, because a failed node keeps its last value. The service's owner could then keep old intentions in force
-/// by writing a resolver that Envoy rejects.
+/// never fails, because a node that is too large keeps its last value. The service's owner could then keep old
+/// intentions in force by writing a large resolver.
 /// </remarks>
 internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Derived<IReadOnlyList<Entrance>>
 {
@@ -97,7 +97,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             route.Route_.Timeout = ChainRoutes.ToTimeout(resolver.RequestTimeout);
             route.Route_.HashPolicy.Add(ChainRoutes.BuildHashPolicies(resolver.LoadBalancer));
             yield return BuildEntrance(
-                gateway.Reaching(context, instances, resources).Balanced(resolver.LoadBalancer),
+                gateway.Reaching(context, instances, resources).Balanced(context, resolver.LoadBalancer),
                 route,
                 resources
             );

@@ -175,7 +175,7 @@ internal static class MeshGatewayProxy
                     OnlyPassing = subset.OnlyPassing,
                     MayBeEmpty = true,
                 };
-                resources.Add(Gateway.For(resolver).Discovered(instances, resources).Balanced(balancer));
+                resources.Add(Gateway.For(resolver).Discovered(instances, resources).Balanced(context, balancer));
             }
 
             return resources;

@@ -8,7 +8,7 @@ internal sealed record NodeState
     // Notes need a length limit, because they can quote user input.
     private const int NoteLengthMax = 512;
 
-    /// <summary>The latest value, which stays when a later query or rendering fails; null before the first.</summary>
+    /// <summary>The latest value, which stays if a query fails or a rendering is too large; null before the first.</summary>
     public object? Value { get; init; }
 
     /// <summary>

@@ -44,7 +44,7 @@ internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
 /// Reports that a node cannot be rendered from the configuration that users have written. The exception aborts only the
 /// rendering of that node.
 /// </summary>
-internal class RenderException(string message) : Exception(message);
+internal class RenderException(string message, Exception? cause = null) : Exception(message, cause);
 
 /// <summary>A rendering has used up a <see cref="RenderBudget"/>.</summary>
 internal sealed class TooLargeException(string message) : RenderException(message);

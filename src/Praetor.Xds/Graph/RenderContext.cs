@@ -40,7 +40,7 @@ internal sealed class RenderContext
     /// <param name="key">A <see cref="Derived{T}"/>.</param>
     /// <param name="agentSettings">The settings of the agent that serves the proxies.</param>
     /// <param name="find">Returns the state of each input that the node reads.</param>
-    /// <param name="before">The node's last state, whose value stays if the rendering fails.</param>
+    /// <param name="before">The node's last state, whose value stays while it waits or is too large.</param>
     public static NodeState Render(
         NodeKey key,
         AgentSettings agentSettings,
@@ -136,9 +136,14 @@ internal sealed class RenderContext
                     Bytes = Math.Min(Budget.Spent, Derived.BytesMax),
                 };
         }
-        catch (RenderException fault)
+        catch (TooLargeException fault)
         {
             return before.Failed(_key, fault.Message);
+        }
+        catch (RenderException fault)
+        {
+            // The last value is dropped, or a running agent would serve something else than an agent that has restarted.
+            return new NodeState { Notes = [NodeState.Shorten($"{_key.Subject}: {fault.Message}")] };
         }
     }
 

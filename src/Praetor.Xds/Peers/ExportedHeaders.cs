@@ -33,7 +33,7 @@ internal static class ExportedHeaders
         foreach (var route in routes)
         {
             Filter(route.RequestHeadersToAdd, route.RequestHeadersToRemove, removed);
-            foreach (var split in route.Route_.WeightedClusters?.Clusters ?? [])
+            foreach (var split in route.Route_?.WeightedClusters?.Clusters ?? [])
             {
                 Filter(split.RequestHeadersToAdd, split.RequestHeadersToRemove, removed);
             }

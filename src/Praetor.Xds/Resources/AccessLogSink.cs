@@ -42,19 +42,22 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Derived<Any>
             ]
             : [];
 
-    protected override Any? Render(RenderContext context)
+    protected override Any? Render(RenderContext context) => Build(context.Budget);
+
+    /// <exception cref="RenderException">Envoy would reject the sink or the format.</exception>
+    public Any Build(RenderBudget budget)
     {
         SubstitutionFormatString format = Logs is { TextFormat.Length: > 0, JsonFormat.Length: 0 }
             ? new()
             {
                 TextFormatSource = Basics.Inline(
-                    Logs.TextFormat.EndsWith('\n') ? Logs.TextFormat : Logs.TextFormat + "\n"
+                    FormatOperators.Checked(Logs.TextFormat.EndsWith('\n') ? Logs.TextFormat : Logs.TextFormat + "\n")
                 ),
             }
             : new()
             {
-                JsonFormat = EnvoyJson.ParseObject(
-                    Logs.JsonFormat.Length > 0 ? Logs.JsonFormat : AccessLogJson.DefaultFormat
+                JsonFormat = FormatOperators.Checked(
+                    EnvoyJson.ParseObject(Logs.JsonFormat.Length > 0 ? Logs.JsonFormat : AccessLogJson.DefaultFormat)
                 ),
             };
         IMessage sink = Logs.Type switch
@@ -64,7 +67,7 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Derived<Any>
             "file" => new FileAccessLog { Path = Logs.Path, LogFormat = format },
             _ => throw new RenderException("the type must be stdout, stderr or file"),
         };
-        context.Budget.Charge(sink.CalculateSize());
+        budget.Charge(sink.CalculateSize());
         return Basics.Pack(sink);
     }
 }

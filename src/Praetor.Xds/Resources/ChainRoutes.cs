@@ -1,7 +1,9 @@
+using System.Globalization;
 using Envoy.Config.Core.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Type.Matcher.V3;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
@@ -23,29 +25,55 @@ internal static class ChainRoutes
 {
     private const uint WeightsTotal = 10_000;
 
-    /// <summary>The routes in the order in which they are tried.</summary>
-    /// <exception cref="RenderException">
-    /// The routes exceed the budget. Each route repeats the splitter that it leads to.
-    /// </exception>
-    public static List<Route> Build(DiscoveryChain chain, RenderBudget budget)
+    /// <summary>
+    /// Returns valid routes in the order in which they are tried. A route with an invalid action returns status 500, and a
+    /// route with an invalid match is left out. If the routes are too large together, all requests get status 500.
+    /// </summary>
+    public static List<Route> Build(RenderContext context, DiscoveryChain chain)
     {
+        // Each route repeats the splitter that it leads to, so a small chain can exceed this budget.
+        var budget = new RenderBudget(SizeLimits.Proxies.UpstreamBytes);
         var start = chain.GetNode(chain.StartNode);
-        if (start.Routes is not { } routes)
+        var subject = $"the routes of {GoQuote.Quote(chain.ServiceName)}";
+        var routes = new List<Route>();
+        foreach (var (index, step) in (start.Routes ?? [BuildOnlyRoute(chain, start)]).Index())
         {
-            var action = BuildAction(chain, start, budget);
-            action.Timeout = ToTimeout(start.Resolver?.RequestTimeout ?? GoDuration.Zero);
-            return
-            [
-                new Route
-                {
-                    Match = new RouteMatch { Prefix = "/" },
-                    Route_ = action,
-                },
-            ];
+            var name = string.Create(CultureInfo.InvariantCulture, $"{subject}: route {index}");
+            var match = context.Attempt(
+                $"{name} is left out",
+                () => BuildMatch(step.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget)
+            );
+            if (match is not null)
+            {
+                var destination = step.Definition?.Destination ?? ServiceRouteDestination.Empty;
+                var route = context.Attempt(
+                    $"{name} responds with status 500",
+                    () => BuildRoute(match, BuildAction(chain, chain.GetNode(step.NextNode), budget), destination)
+                );
+                routes.Add(route ?? BuildFailure(match));
+                budget.Spend(routes[^1].CalculateSize());
+            }
+
+            if (budget.IsUsedUp)
+            {
+                context.Note($"{subject} are too large, so all requests get status 500");
+                return [BuildFailure(MatchAll())];
+            }
         }
 
-        return [.. routes.Select(route => BuildRoute(chain, route, budget))];
+        return routes;
     }
+
+    /// <summary>Creates the match of all requests.</summary>
+    public static RouteMatch MatchAll() => new() { Prefix = "/" };
+
+    /// <summary>Creates the route that replaces a faulty route. It responds with status 500.</summary>
+    public static Route BuildFailure(RouteMatch match) =>
+        new()
+        {
+            Match = match,
+            DirectResponse = new() { Status = 500 },
+        };
 
     /// <summary>A configuration with one virtual host for all domains.</summary>
     public static RouteConfiguration ForAllHosts(string name, string hostName, IEnumerable<Route> routes) =>
@@ -73,7 +101,7 @@ internal static class ChainRoutes
     public static Route ToCluster(string cluster) =>
         new()
         {
-            Match = new RouteMatch { Prefix = "/" },
+            Match = MatchAll(),
             Route_ = new RouteAction { Cluster = cluster },
         };
 
@@ -81,26 +109,32 @@ internal static class ChainRoutes
     /// Returns the appended headers and then the replaced ones. Each group is sorted by name, so that the encoding is
     /// deterministic.
     /// </summary>
+    /// <exception cref="RenderException">A value has an invalid format operator.</exception>
     public static IEnumerable<HeaderValueOption> HeadersToAdd(HeaderChanges? changes) =>
         Headers(changes?.Add, appends: true).Concat(Headers(changes?.Set, appends: false));
 
-    private static Route BuildRoute(DiscoveryChain chain, ChainRoute route, RenderBudget budget)
-    {
-        var action = BuildAction(chain, chain.GetNode(route.NextNode), budget);
-        var match = BuildMatch(route.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget);
-        return BuildRoute(match, action, route.Definition?.Destination ?? ServiceRouteDestination.Empty);
-    }
+    /// <summary>A chain without a router sends all requests to its first node.</summary>
+    private static ChainRoute BuildOnlyRoute(DiscoveryChain chain, ChainNode start) =>
+        new()
+        {
+            Definition = new()
+            {
+                Destination = new() { RequestTimeout = start.Resolver?.RequestTimeout ?? GoDuration.Zero },
+            },
+            NextNode = chain.StartNode,
+        };
 
     /// <summary>
     /// Creates a route with the destination's rewrite, timeouts, retries and header changes. It modifies <c>action</c>.
     /// </summary>
+    /// <exception cref="RenderException">Envoy would reject the route.</exception>
     public static Route BuildRoute(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
     {
         action.PrefixRewrite = destination.PrefixRewrite;
         action.Timeout = ToTimeout(destination.RequestTimeout);
         action.IdleTimeout = ToTimeout(destination.IdleTimeout);
         action.RetryPolicy = BuildRetries(destination);
-        return new Route
+        var route = new Route
         {
             Match = match,
             Route_ = action,
@@ -109,6 +143,7 @@ internal static class ChainRoutes
             ResponseHeadersToAdd = { HeadersToAdd(destination.ResponseHeaders) },
             ResponseHeadersToRemove = { destination.ResponseHeaders?.Remove ?? [] },
         };
+        return EnvoyRules.Checked(route);
     }
 
     /// <summary>
@@ -116,6 +151,7 @@ internal static class ChainRoutes
     /// </summary>
     public static Duration? ToTimeout(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
 
+    /// <exception cref="RenderException">Envoy would reject the match, or it exceeds the budget.</exception>
     public static RouteMatch BuildMatch(HttpRequestMatch http, RenderBudget budget)
     {
         RouteMatch match = http switch
@@ -128,7 +164,7 @@ internal static class ChainRoutes
         match.CaseSensitive = http.CaseInsensitive ? false : null;
         match.Headers.Add(Matchers.BuildHeaders(http.Header, http.Methods, budget));
         match.QueryParameters.Add((http.QueryParam ?? []).Select(parameter => BuildParameter(parameter, budget)));
-        return match;
+        return EnvoyRules.Checked(match);
     }
 
     private static QueryParameterMatcher BuildParameter(QueryParameterMatch parameter, RenderBudget budget) =>
@@ -256,7 +292,11 @@ internal static class ChainRoutes
             ?.OrderBy(static it => it.Key, StringComparer.Ordinal)
             .Select(it => new HeaderValueOption
             {
-                Header = new HeaderValue { Key = it.Key, Value = EnvoyFormats.Confined(it.Value) },
+                Header = new HeaderValue
+                {
+                    Key = it.Key,
+                    Value = EnvoyFormats.Confined(FormatOperators.Checked(it.Value)),
+                },
                 Append = appends,
             })
         ?? [];

@@ -6,6 +6,7 @@ using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Graph;
 using HttpProtocolOptions = Envoy.Extensions.Upstreams.Http.V3.HttpProtocolOptions;
 
 namespace Praetor.Xds.Resources;
@@ -138,8 +139,50 @@ internal static class Clusters
         return cluster;
     }
 
-    /// <summary>Sets circuit breakers and outlier detection. A null value selects Envoy's default.</summary>
-    public static Cluster Limited(this Cluster cluster, UpstreamLimits? limits, PassiveHealthCheck? check)
+    /// <summary>Sets circuit breakers and outlier detection. An invalid health check counts as unset.</summary>
+    public static Cluster Limited(
+        this Cluster cluster,
+        RenderContext context,
+        UpstreamLimits? limits,
+        PassiveHealthCheck? check
+    ) =>
+        cluster.Limited(
+            limits,
+            check is null
+                ? null
+                : context.Attempt(
+                    $"the passive health check of {GoQuote.Quote(cluster.Name)} is ignored",
+                    () => Checked(check)
+                )
+        );
+
+    /// <summary>Sets the load balancing policy. An invalid policy counts as unset.</summary>
+    public static Cluster Balanced(this Cluster cluster, RenderContext context, LoadBalancer? balancer) =>
+        cluster.Balanced(
+            balancer is null
+                ? null
+                : context.Attempt(
+                    $"the load balancer of {GoQuote.Quote(cluster.Name)} is ignored",
+                    () => Checked(balancer)
+                )
+        );
+
+    /// <exception cref="RenderException">Envoy would reject a cluster with this health check.</exception>
+    public static PassiveHealthCheck Checked(PassiveHealthCheck check)
+    {
+        EnvoyRules.Checked(Empty("sample").Limited(limits: null, check));
+        return check;
+    }
+
+    /// <exception cref="RenderException">Envoy would reject a cluster with this load balancer.</exception>
+    public static LoadBalancer Checked(LoadBalancer balancer)
+    {
+        EnvoyRules.Checked(Empty("sample").Balanced(balancer));
+        return balancer;
+    }
+
+    /// <summary>A null value selects Envoy's default.</summary>
+    private static Cluster Limited(this Cluster cluster, UpstreamLimits? limits, PassiveHealthCheck? check)
     {
         cluster.CircuitBreakers = new CircuitBreakers();
         if (limits is not null)
@@ -166,10 +209,9 @@ internal static class Clusters
     }
 
     /// <summary>
-    /// Sets the load balancing policy. Unset counts and sizes are omitted. Consul sends them as 0, which Envoy rejects
-    /// or treats as an empty ring.
+    /// Unset counts and sizes are omitted. Consul sends them as 0, which Envoy rejects or treats as an empty ring.
     /// </summary>
-    public static Cluster Balanced(this Cluster cluster, LoadBalancer? balancer)
+    private static Cluster Balanced(this Cluster cluster, LoadBalancer? balancer)
     {
         cluster.LbPolicy = balancer?.Policy switch
         {

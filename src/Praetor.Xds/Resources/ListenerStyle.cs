@@ -25,6 +25,7 @@ namespace Praetor.Xds.Resources;
 internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, GoDuration FetchTimeout)
 {
     public const string HttpManagerName = "envoy.filters.network.http_connection_manager";
+    public const string RouterName = "envoy.filters.http.router";
 
     // Envoy's limit.
     private const int HeadersKiBMax = 8192;
@@ -93,7 +94,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             {
                 protocol == "grpc" ? GrpcFilters() : [],
                 filters,
-                CreateHttpFilter("envoy.filters.http.router", new Router()),
+                CreateHttpFilter(RouterName, new Router()),
             },
 
             // Envoy starts no traces itself, but propagates the application's traces.

@@ -13,8 +13,8 @@ internal static class Matchers
     public static RegexMatcher Pattern(string regex) => new() { GoogleRe2 = new(), Regex = regex };
 
     /// <summary>
-    /// Validates and wraps a user's regular expression. Expressions are not validated when a config entry is written,
-    /// and an invalid expression makes Envoy reject the whole response.
+    /// Validates and wraps a user's regular expression. An invalid expression would make Envoy reject the whole
+    /// response.
     /// </summary>
     /// <exception cref="RenderException">The expression is invalid, or parsing it exceeds the budget.</exception>
     public static RegexMatcher UsersPattern(string regex, RenderBudget budget)

@@ -44,11 +44,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     protected override ResourceSet? Render(RenderContext context)
     {
-        // A gateway keeps its last valid routes and clusters in a DerivedBackend instead.
-        var chain =
-            IsOfGateway || IsExported
-                ? ChainNames.Read(context, Upstream, IsExported)
-                : ValidChain.Read(context, Upstream);
+        var chain = ChainNames.Read(context, Upstream, IsExported);
         var found = Upstream.Query is { } prepared ? context.Read(prepared) : null;
         var import = Upstream.Import is { } service ? context.Read(new ImportedService(service)) : null;
         var needsTls = !IsExported || Protocols.IsHttp(chain?.Protocol ?? "");
@@ -91,7 +87,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         {
             cluster = Clusters
                 .ForService(import.Cluster, Upstream.ConnectTimeout, FetchTimeout)
-                .Limited(Upstream.Limits, Upstream.HealthCheck)
+                .Limited(context, Upstream.Limits, Upstream.HealthCheck)
                 .Speaking(Upstream.ProtocolOr(import.Terms.Protocol));
             cluster.AltStatName = "";
 
@@ -124,7 +120,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             UsersCluster(context, applies: true)
             ?? Clusters
                 .Discovered(name, Upstream.ConnectTimeout, FetchTimeout)
-                .Limited(Upstream.Limits, Upstream.HealthCheck)
+                .Limited(context, Upstream.Limits, Upstream.HealthCheck)
                 .Speaking(Upstream.Protocol);
         resources.Add(cluster.Secured(identity.Outgoing(name, identity.GetId(found.Service, found.Datacenter))));
         resources.Add(new LoadAssignment(cluster.Name, query));
@@ -162,8 +158,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                 UsersCluster(context, applies: chain.Default)
                 ?? Clusters
                     .ForService(member, step.Resolver.ConnectTimeout, FetchTimeout)
-                    .Limited(Upstream.Limits, Upstream.HealthCheck)
-                    .Balanced(step.Node.LoadBalancer)
+                    .Limited(context, Upstream.Limits, Upstream.HealthCheck)
+                    .Balanced(context, step.Node.LoadBalancer)
                     .Speaking(Upstream.ProtocolOr(chain.Protocol));
             if (TryAddTarget(context, resources, cluster, (target, index > 0), identity))
             {
@@ -258,7 +254,12 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             );
         }
 
-        return Upstream.ClusterJson.Length > 0 && applies ? EnvoyJson.Parse<Cluster>(Upstream.ClusterJson) : null;
+        return Upstream.ClusterJson.Length > 0 && applies
+            ? context.Attempt(
+                $"{Subject}: envoy_cluster_json is ignored",
+                () => EnvoyJson.Parse<Cluster>(Upstream.ClusterJson)
+            )
+            : null;
     }
 
     private static TransportSocket BuildTls(ChainTarget target, MeshIdentity identity) =>

@@ -29,7 +29,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var routes = new ResourceSet(context.Budget) { TrafficKey = Upstream.TrafficKey };
         var filter = (Upstream.Chain, Upstream.Query) switch
         {
-            (not null, _) when ValidChain.Read(context, Upstream) is { } chain => BuildForChain(context, chain, routes),
+            (not null, _) when ChainNames.Read(context, Upstream) is { } chain => BuildForChain(context, chain, routes),
             (_, { } query) when context.Require(new RootsQuery()) is { } roots => ToCluster(
                 context,
                 ("upstream", Upstream.Name),
@@ -72,11 +72,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
             );
         }
 
-        var configuration = ChainRoutes.ForAllHosts(
-            Upstream.Name,
-            Upstream.Name,
-            ChainRoutes.Build(chain, context.Budget)
-        );
+        var configuration = ChainRoutes.ForAllHosts(Upstream.Name, Upstream.Name, ChainRoutes.Build(context, chain));
         configuration.ValidateClusters = ChainRoutes.ValidatesClusters(context);
         routes.Add(configuration);
         return Style.WithRoutesNamed(Style.Http(context, $"upstream.{chain.StatName()}", protocol, []), Upstream.Name);

@@ -32,14 +32,23 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
             settings.Text("bind_address") is { Length: > 0 } bound ? bound
             : Proxy.Service.Address is { Length: > 0 } own ? own
             : "0.0.0.0";
-        if (new PublicListener(context, Proxy, Style, protocol).At(host) is not { } listener)
+        var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Inbound };
+        try
         {
-            return null;
+            if (new PublicListener(context, Proxy, Style, protocol).At(host) is not { } listener)
+            {
+                return null;
+            }
+
+            resources.Add(listener, routes: []);
+        }
+        catch (RenderException fault)
+        {
+            // The generated listener is no substitute for a custom one, which may authorize requests.
+            context.LeaveOut("the public listener is closed", fault);
         }
 
-        var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Inbound };
-        resources.Add(listener, routes: []);
-        resources.Add(BuildLocalCluster(settings, protocol));
+        resources.Add(BuildLocalCluster(context, settings, protocol));
         resources.TrafficKey = null;
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))
         {
@@ -56,11 +65,15 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         return resources;
     }
 
-    private Cluster BuildLocalCluster(FreeSettings settings, string protocol)
+    private Cluster BuildLocalCluster(RenderContext context, FreeSettings settings, string protocol)
     {
-        if (settings.Text("envoy_local_cluster_json") is { Length: > 0 } json)
+        if (
+            settings.Text("envoy_local_cluster_json") is { Length: > 0 } json
+            && context.Attempt("envoy_local_cluster_json is ignored", () => EnvoyJson.Parse<Cluster>(json))
+                is { } custom
+        )
         {
-            return EnvoyJson.Parse<Cluster>(json);
+            return custom;
         }
 
         var speaksAsCaller = settings.Flag("local_use_downstream_protocol");

@@ -68,7 +68,8 @@ internal sealed record RequestLimits(string Service) : Derived<Buckets>
     protected override bool IsSameValue(Buckets before, Buckets after) =>
         before.Filters.SequenceEqual(after.Filters) && before.Routes.SequenceEqual(after.Routes);
 
-    private static Route BuildRoute(RouteRateLimits limit, RenderBudget budget)
+    /// <exception cref="RenderException">Envoy would reject the route.</exception>
+    public static Route BuildRoute(RouteRateLimits limit, RenderBudget budget)
     {
         RouteMatch match = limit switch
         {

@@ -8,8 +8,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// Renders the resources of a sidecar proxy. The inbound resources are mandatory, but an upstream that fails is
-/// omitted. The proxy then keeps the listener that it has for that upstream.
+/// Renders the resources of a sidecar proxy. The inbound resources are mandatory, but an upstream whose query
+/// fails is omitted. The proxy then keeps the listener that it has for that upstream.
 /// </summary>
 internal static class Sidecar
 {

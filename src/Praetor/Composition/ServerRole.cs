@@ -47,6 +47,7 @@ using Praetor.ServerCalls;
 using Praetor.ServerCalls.Readers;
 using Praetor.ServerCalls.Snapshots;
 using Praetor.Sockets;
+using Praetor.Xds.Validation;
 
 namespace Praetor.Composition;
 
@@ -293,6 +294,7 @@ internal sealed class ServerRole : IAgentRole
                 loggers.CreateLogger<ExternalProber>()
             ),
             Entropy = new SystemEntropy(),
+            ValidateRendering = EntryValidation.Validate,
             Reads = Reads,
             Remote = _outgoing.Connections,
             RemoteSubscriptions = _outgoing.Grpc,

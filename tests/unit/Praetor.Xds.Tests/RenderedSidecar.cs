@@ -2,6 +2,7 @@ using System.Text;
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Endpoint.V3;
 using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Google.Protobuf;
 using Praetor.Foundation.Wire;
@@ -50,6 +51,9 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
 
     public ClusterLoadAssignment ParseAssignment(string prefix) =>
         ClusterLoadAssignment.Parser.ParseFrom(Find(ResourceType.Assignment, prefix));
+
+    public IList<Route> ParseRoutes(string prefix) =>
+        RouteConfiguration.Parser.ParseFrom(Find(ResourceType.Route, prefix)).VirtualHosts[0].Routes;
 
     public HttpConnectionManager UnpackManager(string prefix) =>
         ParseListener(prefix).FilterChains[0].Filters[^1].TypedConfig.Unpack<HttpConnectionManager>();

@@ -81,17 +81,8 @@ def test_gateways_follow_their_config_entries():
         "#9359, #8083: the host * takes all requests",
     )
     edge.wait_until(lambda: "apart.ingress.*" in str(edge.routes.get("8080")), "a wildcard has each service")
-    write_config_entry(
-        agent, "service-router", "apart", Routes=[{"Destination": {"RequestHeaders": {"Set": {"Host": "x"}}}}]
-    )
-    wait_until(
-        lambda: "the header Host" in agent.get("/v1/praetor/proxies").text, "a router that Envoy would reject is named"
-    )
     register_sidecar(agent, "late")
-    edge.wait_until(
-        lambda: "late.ingress.*" in str(edge.routes) and "Host" not in find_values(edge.routes, "key"),
-        "the other services of its port still change",
-    )
+    edge.wait_until(lambda: "late.ingress.*" in str(edge.routes), "a wildcard gets a new service")
     for name in ("apart", "apart-proxy"):
         agent.put(f"/v1/agent/service/deregister/{name}").require_ok()
     edge.wait_until(
@@ -135,14 +126,14 @@ def test_gateways_follow_their_config_entries():
     )
     front = connect_gateway(agent, "api-gateway", "front")
 
-    def write_route(name, host, services, **rule):
+    def write_route(name, host, services):
         write_config_entry(
             agent,
             "http-route",
             name,
             Parents=[{"Name": "front", "SectionName": "http"}],
             Hostnames=[host],
-            Rules=[{"Services": services, **rule}],
+            Rules=[{"Services": services}],
         )
 
     def list_hosts():
@@ -166,18 +157,9 @@ def test_gateways_follow_their_config_entries():
         ),
         "#23294: a route leads to the default subset",
     )
-    write_route(
-        "second",
-        "b.example.com",
-        [{"Name": "api"}],
-        Filters={"Headers": [{"Set": {"host": "api.internal"}, "Remove": [":path"]}]},
-    )
-    front.wait_until(
-        lambda: (
-            find_values(front.routes, "direct_response") and ":path" not in str(front.routes) and len(list_hosts()) == 2
-        ),
-        "cilium 39588: a rule with headers that Envoy would reject costs no other host",
-    )
+    rule = {"Services": [{"Name": "api"}], "Filters": {"Headers": [{"Set": {"host": "x"}, "Remove": [":path"]}]}}
+    reply = agent.put("/v1/config", {"Kind": "http-route", "Name": "second", "Rules": [rule]})
+    assert reply.status == 500 and "the header Host" in reply.text, "cilium 39588: a rule may not change Host"
     agent.request("DELETE", "/v1/config/http-route/second").require_ok()
     front.wait_until(lambda: list_hosts() == ["a.example.com"], "consul-api-gateway 14: a deleted route goes")
 

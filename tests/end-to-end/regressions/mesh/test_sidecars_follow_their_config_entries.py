@@ -139,16 +139,12 @@ def test_sidecars_follow_their_config_entries():
     )
 
     # Envoy would reject the response, and with it the routes of all other upstreams.
-    write_config_entry(
-        agent, "service-router", "db", Routes=[{"Destination": {"RequestHeaders": {"Set": {"Host": "db.example"}}}}]
-    )
-    web.wait_until(
-        lambda: (
-            "the header Host" in agent.get("/v1/praetor/proxies").text and "Host" not in find_values(web.routes, "key")
-        ),
-        "kgateway 6624: a route that sets Host is not sent",
-    )
-    agent.request("DELETE", "/v1/config/service-router/db").require_ok()
+    routes = [{"Destination": {"RequestHeaders": {"Set": {"Host": "db.example"}}}}]
+    reply = agent.put("/v1/config", {"Kind": "service-router", "Name": "db", "Routes": routes})
+    assert reply.status == 500 and "Routes[0].Destination" in reply.text, "kgateway 6624: a route may not set Host"
+    permissions = [{"Action": "deny", "HTTP": {"PathRegex": "(?!a)"}}]
+    reply = agent.put("/v1/connect/intentions/exact?source=web&destination=db", {"Permissions": permissions})
+    assert reply.status == 500 and "Permissions[0]" in reply.text, "the API for intentions rejects an invalid pattern"
 
     write_config_entry(agent, "service-resolver", "primary", Failover={"*": {"Targets": [{"Service": "other"}]}})
     write_config_entry(agent, "service-resolver", "virtual", Redirect={"Service": "other"})

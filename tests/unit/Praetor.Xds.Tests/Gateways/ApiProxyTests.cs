@@ -90,7 +90,6 @@ public sealed class ApiProxyTests
     }
 
     [Theory]
-    [InlineData("{JWT missing}", "/admin", "a", "/admin")]
     [InlineData("{JWT rule}", "/admin", "tcp", "/admin")]
     [InlineData("{JWT rule}", "/admin(", "a", "")]
     public void Protected_rule_that_cannot_be_served_does_not_fall_through_to_an_unprotected_rule(
@@ -108,6 +107,22 @@ public sealed class ApiProxyTests
 
         var first = ListRoutes(gateway)[0];
         Assert.Equal((500u, pattern), (first.DirectResponse.Status, first.Match.SafeRegex?.Regex ?? ""));
+    }
+
+    [Fact]
+    public void Rule_with_a_missing_provider_requires_a_token_that_no_filter_verifies()
+    {
+        var gateway = Render("'Hostname':''", "{'Filters':{JWT missing},'Services':[{'Name':'a'}]}");
+
+        var rules = ListRoutes(gateway)[0].TypedPerFilterConfig["envoy.filters.http.rbac"].Unpack<RBACPerRoute>();
+        Assert.Equal(
+            "jwt_payload_missing",
+            rules.Rbac.Rules.Policies.Values.Single().Principals[0].Metadata.Path[0].Key
+        );
+        Assert.Equal(
+            ["rbac", "router"],
+            UnpackManager(gateway.Listeners[0].FilterChains[0]).HttpFilters.Select(it => it.Name.Split('.')[^1])
+        );
     }
 
     [Fact]

@@ -109,11 +109,13 @@ public sealed class IngressProxyTests
     {
         var router = Entry<ServiceRouter>(
             ConfigEntryKinds.ServiceRouter,
-            "{'Name':'a','Routes':[{'Match':{'HTTP':{'PathRegex':'('}}}]}"
+            "{'Name':'a','Routes':[{'Match':{'HTTP':{'PathRegex':'('}}},{'Destination':{'ResponseHeaders':{'Set':{'h':'%REQ%'}}}}]}"
         );
 
         var gateway = new RenderedGateway(Kind, new([AllHttp, Ingress, router]));
 
-        Assert.Equal("b", Assert.Single(gateway.Routes[0].VirtualHosts).Name);
+        var hosts = gateway.Routes[0].VirtualHosts;
+        Assert.Equal([500u, null], hosts[0].Routes.Select(it => it.DirectResponse?.Status));
+        Assert.NotNull(Assert.Single(hosts[1].Routes).Route_);
     }
 }

@@ -29,17 +29,17 @@ public sealed class TerminatingProxyTests
     }
 
     [Fact]
-    public void Service_is_removed_from_the_gateway_if_Envoy_would_reject_its_resolver()
+    public void Service_gets_the_default_load_balancer_if_Envoy_would_reject_its_own()
     {
         var resolver = Entry<ServiceResolver>(
             ConfigEntryKinds.ServiceResolver,
             "{'Name':'a','LoadBalancer':{'Policy':'least_request','LeastRequestConfig':{'ChoiceCount':1}}}"
         );
-        var given = new GivenNodes([resolver]) { Links = Links("a", "b") };
-        var entrances = new LinkEntrances(new("gw", new(new(), "", default)), given.Links[0]);
+        var gateway = new RenderedGateway(Kind, new([resolver]) { Links = Links("a", "b") });
 
-        Assert.Empty(Assert.IsType<List<Entrance>>(given.ResolveState(entrances).Value));
-        Assert.Equal([$"b{Ending}"], ListNames(new RenderedGateway(Kind, given)));
+        Assert.Equal([$"a{Ending}", $"b{Ending}"], ListNames(gateway));
+        Assert.Null(gateway.Clusters[0].LeastRequestLbConfig);
+        Assert.Contains("choice_count", gateway.Notes, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -143,9 +143,13 @@ public sealed class RenderGraphTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData("refused")]
-    [InlineData("bug")]
-    public async Task Graph_node_that_fails_to_render_keeps_its_last_value_and_reports_the_error(string result)
+    [InlineData("refused", null)]
+    [InlineData("large", "A")]
+    [InlineData("bug", "A")]
+    public async Task Graph_node_that_fails_reports_the_error_and_drops_its_value_if_the_input_is_invalid(
+        string result,
+        string? value
+    )
     {
         using var lease = Follow("one", Authorizer.ManageAll);
         var (node, _) = await AskedAsync();
@@ -154,7 +158,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
 
         QueryResult(node, result);
 
-        Assert.Equal("A", lease.Read().Value);
+        Assert.Equal(value, lease.Read().Value);
         Assert.StartsWith("the capitals", Assert.Single(lease.Read().Notes), StringComparison.Ordinal);
     }
 
@@ -244,6 +248,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
             context.Require(new Word()) switch
             {
                 "refused" => throw new RenderException("refused"),
+                "large" => throw new TooLargeException("large"),
                 "bug" => throw new InvalidOperationException(),
                 var word => word?.ToUpperInvariant(),
             };

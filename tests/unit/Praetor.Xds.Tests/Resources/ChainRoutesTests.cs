@@ -12,7 +12,6 @@ public sealed class ChainRoutesTests
     [InlineData("%DOWNSTREAM_REMOTE_ADDRESS% 5%%", "%DOWNSTREAM_REMOTE_ADDRESS% 5%%")]
     [InlineData("%ENVIRONMENT(CONSUL_HTTP_TOKEN)%", "%%ENVIRONMENT(CONSUL_HTTP_TOKEN)%%")]
     [InlineData("%PROTOCOL%%FILE_CONTENT(/etc/token)%", "%%PROTOCOL%%%%FILE_CONTENT(/etc/token)%%")]
-    [InlineData("100%", "100%%")]
     public void Header_value_keeps_only_operators_that_describe_the_traffic(string written, string sent)
     {
         var values = new Dictionary<string, string> { ["x-value"] = written };

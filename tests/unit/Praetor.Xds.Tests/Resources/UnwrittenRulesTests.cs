@@ -1,13 +1,12 @@
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
-using Praetor.Xds.Resources;
 using Xunit;
 using static Praetor.Xds.Tests.Gateways.RenderedGateway;
 
 namespace Praetor.Xds.Tests.Resources;
 
 /// <summary>
-/// Entries of the upstream <c>a</c> that are valid, and that Envoy would reject together with the resources of
+/// Entries of the upstream <c>a</c> that Consul accepts, and that Envoy would reject together with the resources of
 /// <c>b</c>.
 /// </summary>
 public sealed class UnwrittenRulesTests
@@ -18,7 +17,7 @@ public sealed class UnwrittenRulesTests
     [InlineData("'ResponseHeaders':{'Add':{':status':'200'}}", false)]
     [InlineData("'ResponseHeaders':{'Remove':['host']}", false)]
     [InlineData("'RequestHeaders':{'Set':{'x-host':'x'}}", true)]
-    public void Route_or_split_that_changes_Host_or_a_pseudo_header_is_not_sent(string changes, bool isSent)
+    public void Route_or_split_that_changes_Host_or_a_pseudo_header_returns_500(string changes, bool isValid)
     {
         ConfigEntry[] entries =
         [
@@ -34,7 +33,8 @@ public sealed class UnwrittenRulesTests
 
         foreach (var proxy in entries.Select(it => new RenderedSidecar(RenderedSidecar.Http, AllHttp, it)))
         {
-            Assert.Equal(isSent, proxy.Resources[ResourceType.Route].ContainsKey("a"));
+            Assert.Equal(isValid ? null : 500u, proxy.ParseRoutes("a")[0].DirectResponse?.Status);
+            Assert.NotEmpty(proxy.ParseAssignment("a.").Endpoints[0].LbEndpoints);
             Assert.NotEmpty(proxy.ParseListener("b:").FilterChains);
         }
     }
@@ -48,12 +48,8 @@ public sealed class UnwrittenRulesTests
         Assert.Equal(sent, WithRing(min, max).ParseCluster("a.").RingHashLbConfig.MinimumRingSize);
 
     [Fact]
-    public void Ring_whose_minimum_is_above_its_maximum_is_not_sent()
-    {
-        var clusters = WithRing(9, 8).Resources[ResourceType.Cluster].Keys;
-
-        Assert.Equal(["b", "local_app"], clusters.Select(it => it.Split('.')[0]).Order(StringComparer.Ordinal));
-    }
+    public void Ring_whose_minimum_is_above_its_maximum_is_ignored() =>
+        Assert.Null(WithRing(9, 8).ParseCluster("a.").RingHashLbConfig);
 
     private static RenderedSidecar WithRing(int min, int max) =>
         new(

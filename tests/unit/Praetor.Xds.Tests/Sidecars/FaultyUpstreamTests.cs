@@ -79,28 +79,30 @@ public sealed class FaultyUpstreamTests
         );
     }
 
-    /// <summary>Bug: only the routes or only the clusters kept their last value.</summary>
+    /// <summary>Bug: the last valid chain was kept in memory, so the upstream froze after a restart of the agent.</summary>
     [Theory]
     [InlineData("{'Weight':100,'Service':'b','RequestHeaders':{'Set':{'Host':'b'}}}", 2)]
     [InlineData("{'Weight':90},{'Weight':10,'Service':'b'}", 1)]
-    public void Upstream_keeps_its_routes_together_with_its_clusters(string splits, int choiceCount)
+    public void Faulty_upstream_is_rendered_in_the_same_way_after_a_restart(string splits, int choiceCount)
     {
-        var before = Render(new([Http]), $"'Upstreams':[{Upstream}]");
+        Render(new([Http]), $"'Upstreams':[{Upstream}]");
         var splitter = RenderedSidecar.Json<ServiceSplitter>($"{{'Name':'a','Splits':[{splits}]}}");
         var resolver = RenderedSidecar.Json<ServiceResolver>(
             $"{{'Name':'b','LoadBalancer':{{'Policy':'least_request','LeastRequestConfig':{{'ChoiceCount':{choiceCount}}}}}}}"
         );
 
-        var after = Render(
-            new([
-                Http,
-                ConfigEntry.Create(ConfigEntryKinds.ServiceSplitter, splitter),
-                ConfigEntry.Create(ConfigEntryKinds.ServiceResolver, resolver),
-            ]),
-            $"'Upstreams':[{Upstream}]"
-        );
+        var nodes = new GivenNodes([
+            Http,
+            ConfigEntry.Create(ConfigEntryKinds.ServiceSplitter, splitter),
+            ConfigEntry.Create(ConfigEntryKinds.ServiceResolver, resolver),
+        ]);
 
-        Assert.All(ResourceTypes.All, type => Assert.Equal(before[type], after[type]));
+        var running = Render(nodes, $"'Upstreams':[{Upstream}]");
+        _states.Clear();
+        var restarted = Render(nodes, $"'Upstreams':[{Upstream}]");
+
+        Assert.True(running.IsSameAs(restarted));
+        Assert.Contains("b.default.dc1.internal.td.consul", restarted[ResourceType.Assignment].Keys);
     }
 
     private static ConfigEntry CreateDestination(string service, params string[] addresses) =>
