@@ -106,6 +106,11 @@ public static class MeshFindings
 
     private static Finding? CheckProxy(ProxyStatus proxy, DateTimeOffset now)
     {
+        if (proxy.HasFrozenIntentions)
+        {
+            return DescribeFrozen(proxy);
+        }
+
         var isRejecting = proxy.State == ProxyStatus.Rejecting;
         if (!isRejecting && !CallSteps.HasExpired(proxy, now))
         {
@@ -120,12 +125,28 @@ public static class MeshFindings
             Problem = isRejecting
                 ? $"A proxy of {name} rejects its configuration"
                 : $"The certificate of a sidecar of {name} has expired",
-            Detail = string.Join(": ", [$"{proxy.Node}/{proxy.ID}", .. (proxy.Notes ?? []).Take(1)]),
+            Detail = QuoteFirstNote(proxy),
             Remedy = (isRejecting ? StepKinds.ProxyRejecting : StepKinds.CertificateExpired).Remedy,
             Service = name,
             Node = proxy.Node,
         };
     }
+
+    private static Finding DescribeFrozen(ProxyStatus proxy) =>
+        new()
+        {
+            Severity = HealthStatus.Critical,
+            Kind = FindingKinds.IntentionsFrozen,
+            Problem =
+                $"The intentions of a proxy of {proxy.Service} are frozen, because it rejects its public listener",
+            Detail = QuoteFirstNote(proxy),
+            Remedy = $"{StepKinds.ProxyRejecting.Remedy}. Until then, the proxy gets no new intentions or certificates",
+            Service = proxy.Service,
+            Node = proxy.Node,
+        };
+
+    private static string QuoteFirstNote(ProxyStatus proxy) =>
+        string.Join(": ", [$"{proxy.Node}/{proxy.ID}", .. (proxy.Notes ?? []).Take(1)]);
 
     private static Finding? CheckStream(ProxyStatus proxy, DateTimeOffset now)
     {

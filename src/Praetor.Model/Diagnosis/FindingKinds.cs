@@ -40,6 +40,7 @@ public static class FindingKinds
 
     // Services, nodes and calls.
     public const string CASigning = "ca-signing";
+    public const string IntentionsFrozen = "intentions-frozen";
     public const string ProxyRejects = "proxy-rejects";
     public const string ProxyCertificate = "proxy-certificate";
     public const string ProxyDisconnected = "proxy-disconnected";
@@ -76,6 +77,7 @@ public static class FindingKinds
         ServerFaulty,
         Clock,
         CASigning,
+        IntentionsFrozen,
         ProxyRejects,
         ProxyCertificate,
         GatewayDown,

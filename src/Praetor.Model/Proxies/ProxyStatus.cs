@@ -86,6 +86,10 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public bool HasNoListener { get; init; }
 
+    /// <summary>Whether a sidecar rejects every public listener that has its current intentions.</summary>
+    [JsonField(Ignore = true)]
+    public bool HasFrozenIntentions { get; init; }
+
     /// <summary>The inline certificate of an API gateway that expires first; null if there is none.</summary>
     [JsonField(Ignore = true)]
     public GatewayCertificate? Certificate { get; init; }

@@ -13,6 +13,8 @@ namespace Praetor.Xds.Authorization;
 /// <summary>The filter that enforces the intentions of a service on whole connections.</summary>
 internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) : Derived<Filter>
 {
+    public const string StatPrefix = "connect_authz";
+
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <summary>
@@ -33,7 +35,7 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
         context.Budget.Charge(rules.CalculateSize());
         return ListenerStyle.CreateFilter(
             RbacRules.NetworkFilterName,
-            new NetworkRbac { Rules = rules, StatPrefix = "connect_authz" }
+            new NetworkRbac { Rules = rules, StatPrefix = StatPrefix }
         );
     }
 }

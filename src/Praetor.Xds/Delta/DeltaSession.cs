@@ -10,12 +10,14 @@ namespace Praetor.Xds.Delta;
 /// <remarks>
 /// No resource may refer to a resource that the proxy lacks, so responses are sent in this order: 1. clusters; 2. load
 /// assignments and secrets; then, after the proxy has acknowledged the clusters and load assignments, 3. listeners; 4.
-/// routes; 5. the removal of clusters. At most one response of each type is unacknowledged. See
+/// routes; 5. the removal of clusters. A sidecar's public listener carries its intentions, so it waits only for the clusters
+/// that it refers to itself. At most one response of each type is unacknowledged. See
 /// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds
 /// </remarks>
 internal sealed class DeltaSession
 {
     private readonly Subscription?[] _subscriptions = new Subscription?[ResourceTypes.All.Count];
+    private readonly PublicListenerState _public = new();
     private ResourceSet? _resources;
     private bool _keepsAll;
     private uint _nonce;
@@ -26,11 +28,30 @@ internal sealed class DeltaSession
     /// <summary>Whether the proxy has yet to acknowledge a response.</summary>
     public bool IsPending => Array.Exists(_subscriptions, static it => it is { IsPending: true });
 
-    /// <summary>The resource types whose last response the proxy has rejected, each with the proxy's reason.</summary>
+    /// <summary>The resource types that the proxy rejects, each with the proxy's reason. Listeners come first.</summary>
     public IEnumerable<(ResourceType Type, string Reason)> Rejections =>
-        ResourceTypes
-            .All.Where(type => Find(type)?.Rejection is not null)
-            .Select(type => (type, Find(type)!.Rejection!)); // The Where clause excludes null.
+        !IsRejecting
+            ? []
+            : from type in ResourceTypes.All
+            let reason = (type == ResourceType.Listener ? _public.Rejection : null) ?? Find(type)?.Rejection
+            where reason is not null
+            orderby type != ResourceType.Listener
+            select (type, reason);
+
+    /// <inheritdoc cref="PublicListenerState.IsFrozen"/>
+    public bool IsFrozen => _public.IsFrozen;
+
+    /// <summary>
+    /// While the proxy rejects its public listener, the last listener that it has accepted and the rendered listener. Null
+    /// otherwise, and if no accepted listener is known.
+    /// </summary>
+    public (XdsResource Accepted, XdsResource Rejected)? FallbackSource =>
+        _public is { Rejection: not null, Accepted: { } accepted } && _resources?.PublicListener is { } rendered
+            ? (accepted, rendered)
+            : null;
+
+    private bool IsRejecting =>
+        _public.Rejection is not null || Array.Exists(_subscriptions, static it => it?.Rejection is not null);
 
     /// <summary>Processes a request from the proxy. A request for an unsupported type is ignored.</summary>
     public void Receive(DeltaRequest request)
@@ -42,7 +63,16 @@ internal sealed class DeltaSession
 
         if (ResourceTypes.Find(request.TypeUrl) is { } type)
         {
-            (_subscriptions[(int)type] ??= new Subscription(request)).Receive(request);
+            var subscription = _subscriptions[(int)type] ??= new Subscription(type, request);
+            var listeners = type == ResourceType.Listener ? subscription.FindPending(request.ResponseNonce) : null;
+            subscription.Receive(request);
+            if (listeners is not null)
+            {
+                _public.RecordReply(
+                    listeners,
+                    request.Rejection is { } it ? (it.Message, subscription.Rejection ?? "") : null
+                );
+            }
         }
     }
 
@@ -55,18 +85,18 @@ internal sealed class DeltaSession
     public void Offer(ResourceSet resources, bool isPartial)
     {
         // A new rendering can produce the same resources, for example when a registration gets its virtual IP.
-        if (
-            resources != _resources
-            && Array.Exists(_subscriptions, static it => it is { IsPending: true } or { Rejection: not null })
-            && _resources?.IsSameAs(resources) != true
-        )
+        if (resources != _resources && (IsPending || IsRejecting) && _resources?.IsSameAs(resources) != true)
         {
             OfferRejectedAgain(isChange: true);
+            _public.RecordChange();
         }
 
         _keepsAll = isPartial;
         Hold(resources);
     }
+
+    /// <summary>Sets the listener that was rendered from <see cref="FallbackSource"/>, or null if there is none.</summary>
+    public void OfferFallback(XdsResource? listener) => _public.Fallback = listener;
 
     /// <summary>Releases the resources while the proxy waits for its configuration or is not registered.</summary>
     public void Withdraw() => Hold(null);
@@ -90,10 +120,10 @@ internal sealed class DeltaSession
 
         if (Find(ResourceType.Cluster)?.IsPending == true || Find(ResourceType.Assignment)?.IsPending == true)
         {
-            return null;
+            return NextListeners(resources, isOnlyPublic: true);
         }
 
-        return Next(resources, ResourceType.Listener, removes: !_keepsAll)
+        return NextListeners(resources, isOnlyPublic: false)
             ?? Next(resources, ResourceType.Route, removes: false)
             ?? Next(
                 resources,
@@ -123,20 +153,89 @@ internal sealed class DeltaSession
     /// use an outdated cluster.
     /// </summary>
     private bool HasCurrentListeners(ResourceSet resources) =>
-        Find(ResourceType.Listener)?.IsBehind(resources[ResourceType.Listener]) != true
+        _public.Rejection is null
+        && Find(ResourceType.Listener)?.IsBehind(resources[ResourceType.Listener]) != true
         && Find(ResourceType.Route)?.IsBehind(resources[ResourceType.Route]) != true;
 
-    private DeltaResponse? Next(ResourceSet resources, ResourceType type, bool removes)
+    /// <param name="resources">The proxy's complete configuration.</param>
+    /// <param name="isOnlyPublic">Whether all other listeners must wait for their clusters.</param>
+    private DeltaResponse? NextListeners(ResourceSet resources, bool isOnlyPublic)
     {
-        var kept = type == ResourceType.Listener ? resources.KeptListeners : null;
-        if (
-            Find(type)?.TakeDue(resources[type], removes, kept, resources.IsSentWhenEmpty(type), NextNonce)
-            is not { } due
-        )
+        if (Find(ResourceType.Listener) is not { IsPending: false } subscription)
         {
             return null;
         }
 
+        var rendered = resources.PublicListener;
+        if (rendered is null || subscription.Holds(rendered))
+        {
+            _public.RecordCurrent(rendered);
+            return isOnlyPublic ? null : Next(resources, ResourceType.Listener, removes: !_keepsAll);
+        }
+
+        var chosen = _public.Choose(rendered);
+        if (isOnlyPublic && !MayPrecedeClusters(resources, subscription, chosen))
+        {
+            return null;
+        }
+
+        if (_public.IsUntried(chosen))
+        {
+            subscription.Resume(isChange: false);
+        }
+
+        var listeners = isOnlyPublic
+            ? new Dictionary<string, XdsResource> { [chosen.Name] = chosen }
+            : Replace(resources[ResourceType.Listener], rendered, chosen);
+        var due = subscription.TakeDue(
+            listeners,
+            removes: !isOnlyPublic && !_keepsAll,
+            kept: isOnlyPublic ? null : resources.KeptListeners,
+            offer: (IsSentWhenEmpty: false, IsPartial: _keepsAll),
+            NextNonce
+        );
+        if (due?.Changed.Contains(chosen) == true)
+        {
+            _public.RecordSent(chosen, isFallback: !ReferenceEquals(chosen, rendered));
+        }
+
+        return due is null ? null : BuildResponse(ResourceType.Listener, due);
+    }
+
+    private static IReadOnlyDictionary<string, XdsResource> Replace(
+        IReadOnlyDictionary<string, XdsResource> listeners,
+        XdsResource rendered,
+        XdsResource chosen
+    ) =>
+        ReferenceEquals(chosen, rendered)
+            ? listeners
+            : new Dictionary<string, XdsResource>(
+                listeners.Where(it => it.Key != rendered.Name),
+                StringComparer.Ordinal
+            )
+            {
+                [chosen.Name] = chosen,
+            };
+
+    /// <summary>
+    /// A proxy's first listeners are sent together, because Envoy reports that it is ready after that response. A listener must
+    /// not precede a new cluster of its authorization service, or the requests would fail or go unchecked meanwhile.
+    /// </summary>
+    private bool MayPrecedeClusters(ResourceSet resources, Subscription listeners, XdsResource chosen) =>
+        listeners.Has(chosen.Name)
+        && !listeners.Holds(chosen)
+        && resources.PublicClusters.All(name => Find(ResourceType.Cluster)?.Has(name) != false);
+
+    private DeltaResponse? Next(ResourceSet resources, ResourceType type, bool removes)
+    {
+        var kept = type == ResourceType.Listener ? resources.KeptListeners : null;
+        var due = Find(type)
+            ?.TakeDue(resources[type], removes, kept, (resources.IsSentWhenEmpty(type), _keepsAll), NextNonce);
+        return due is null ? null : BuildResponse(type, due);
+    }
+
+    private DeltaResponse BuildResponse(ResourceType type, Update due)
+    {
         var response = new DeltaResponse
         {
             TypeUrl = type.Url(),

@@ -172,6 +172,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _memory.Resize(clusters.Values);
             server.LatestUpstreamCount = clusters.Count;
             _session.Offer(resources, isPartial);
+            _session.OfferFallback(proxy.ReadFallback(_session.FallbackSource));
             if (_session.Next() is { } first)
             {
                 // Publish before sending, because the send blocks while the proxy does not read.
@@ -233,9 +234,12 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     private void Publish(ServedProxy proxy, string state, IReadOnlyList<string> notes)
     {
         notes = proxy.ListenError.Length > 0 ? [.. notes, proxy.ListenError] : notes;
-        _status = proxy.Describe() with { State = state, Notes = notes };
+        _status = proxy.Describe() with { State = state, Notes = notes, HasFrozenIntentions = IsFrozen(proxy) };
         server.StatusChanged();
     }
+
+    /// <summary>The built-in proxy closes a listener that it rejects, so it keeps no old intentions.</summary>
+    private bool IsFrozen(ServedProxy proxy) => _session.IsFrozen && !proxy.IsBuiltIn;
 
     private void Report(ServedProxy proxy, bool isWaiting)
     {
@@ -243,6 +247,17 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         [
             .. _session.Rejections.Select(static it => $"the proxy has rejected its {it.Type.Plural()}: {it.Reason}"),
         ];
+        if (IsFrozen(proxy))
+        {
+            rejections.Add("the proxy accepts no public listener, so its intentions and its certificate are frozen");
+        }
+        else if (_session.FallbackSource is not null && !proxy.IsBuiltIn)
+        {
+            rejections.Add(
+                "the proxy gets the last public listener that it accepted, with the current intentions and certificate"
+            );
+        }
+
         var notes = rejections.Count > 0 ? [.. rejections, .. proxy.Notes] : proxy.Notes;
         Publish(proxy, DetermineState(isWaiting, isRejecting: rejections.Count > 0), notes);
 

@@ -8,6 +8,7 @@ using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Delta;
 
@@ -46,6 +47,7 @@ internal sealed class ServedProxy : IDisposable
     private TokenLease? _reader;
     private NodeLease? _resources;
     private NodeLease? _overdue;
+    private (FallbackListener Key, NodeLease Lease)? _fallback;
     private SessionLimit.Session? _session;
     private ProxyTraffic? _traffic;
     private (string Service, string Kind) _described = ("", "");
@@ -155,6 +157,35 @@ internal sealed class ServedProxy : IDisposable
             : (resources, state.IsPartial);
     }
 
+    /// <summary>
+    /// Renders the last accepted public listener with the current intentions and certificate. Returns null if there is none.
+    /// The built-in proxy gets none: it closes a listener that it rejects, and the fallback would open that listener without
+    /// the rejected filter.
+    /// </summary>
+    /// <param name="source">See <see cref="DeltaSession.FallbackSource"/>.</param>
+    public XdsResource? ReadFallback((XdsResource Accepted, XdsResource Rejected)? source)
+    {
+        if (
+            IsBuiltIn
+            || source is not var (accepted, rejected)
+            || _registration is not { } proxy
+            || _reader is not { } reader
+        )
+        {
+            ReleaseFallback();
+            return null;
+        }
+
+        var key = new FallbackListener(proxy, accepted, rejected);
+        if (_fallback?.Key != key)
+        {
+            ReleaseFallback();
+        }
+
+        _fallback ??= (key, _server.Graph.Follow(key, reader.Secret, reader.Permissions, _wake));
+        return _fallback.Value.Lease.Read() is { IsWaiting: false, Value: XdsResource listener } ? listener : null;
+    }
+
     /// <summary>Call this before each response, because the token watch reports changes with a delay.</summary>
     /// <exception cref="RpcException">A token's permissions have changed since the resources were rendered.</exception>
     public async ValueTask CheckPermissionsAsync(CancellationToken aborted)
@@ -225,8 +256,15 @@ internal sealed class ServedProxy : IDisposable
         _registrations.Dispose();
     }
 
+    private void ReleaseFallback()
+    {
+        _fallback?.Lease.Dispose();
+        _fallback = null;
+    }
+
     private void Unfollow()
     {
+        ReleaseFallback();
         _overdue?.Dispose();
         _resources?.Dispose();
         _reader?.Dispose();

@@ -19,6 +19,7 @@ internal sealed class Subscription
     // resource is sent again, or is removed if it no longer exists.
     private const string UnknownVersion = "";
 
+    private readonly ResourceType _type;
     private readonly bool _wantsAll;
     private readonly HashSet<string> _wanted = new(StringComparer.Ordinal);
 
@@ -29,6 +30,9 @@ internal sealed class Subscription
     // its memory.
     private readonly HashSet<string> _again = new(StringComparer.Ordinal);
 
+    // The names for which the proxy expects a response, even if no such resource exists. Null if there are none. Each name
+    // is also in _wanted, which accounts for its memory.
+    private HashSet<string>? _awaited;
     private Pending? _pending;
     private bool _hasResponded;
     private bool _isPaused;
@@ -41,12 +45,14 @@ internal sealed class Subscription
     // type.
     private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
 
+    /// <param name="type">The type of the resources.</param>
     /// <param name="first">
     /// The first request of the type. If it names no resource, the proxy subscribes to all resources for as long as the
     /// stream lasts. As in Consul, <c>*</c> is an ordinary name (the recording <c>protocol/wildcard-star</c>).
     /// </param>
-    public Subscription(DeltaRequest first)
+    public Subscription(ResourceType type, DeltaRequest first)
     {
+        _type = type;
         _wantsAll = first.Subscribe.Count == 0;
         foreach (var (name, version) in first.InitialVersions)
         {
@@ -64,6 +70,16 @@ internal sealed class Subscription
     /// <summary>Why the proxy has rejected the last response; null if it has not.</summary>
     public string? Rejection { get; private set; }
 
+    /// <summary>Whether the proxy has some version of a resource, apart from the pending response.</summary>
+    public bool Has(string name) => _versions.ContainsKey(name) && _pending?.Added.Contains(name) != true;
+
+    /// <summary>Whether the proxy has this version of a resource, and no response is pending.</summary>
+    public bool Holds(XdsResource resource) =>
+        _pending is null && _versions.GetValueOrDefault(resource.Name) == resource.Version;
+
+    /// <summary>Returns the names of the resources in the pending response, or null if that has another nonce.</summary>
+    public IReadOnlyList<string>? FindPending(string nonce) => _pending?.Nonce == nonce ? _pending.Changed : null;
+
     public void Receive(DeltaRequest request)
     {
         if (_pending is { } pending && pending.Nonce == request.ResponseNonce)
@@ -80,6 +96,7 @@ internal sealed class Subscription
         {
             Bytes -= _wanted.Remove(name) ? EstimateBytes(name) : 0;
             _again.Remove(name);
+            _awaited?.Remove(name);
             SetVersion(name, null);
         }
 
@@ -93,6 +110,7 @@ internal sealed class Subscription
         {
             _pending?.Changed.RemoveAll(name => !Wants(name));
             _pending?.Removed.RemoveAll(name => !Wants(name));
+            _pending?.Added.RemoveWhere(name => !Wants(name));
             Trim();
         }
     }
@@ -105,6 +123,12 @@ internal sealed class Subscription
             if (_versions.ContainsKey(name))
             {
                 _again.Add(name);
+            }
+
+            // A proxy that reconnects does not wait for the resources that it already has. A star names no resource.
+            if (!_wantsAll && name != "*" && (_hasResponded || !_versions.ContainsKey(name)))
+            {
+                (_awaited ??= new(StringComparer.Ordinal)).Add(name);
             }
         }
     }
@@ -129,13 +153,13 @@ internal sealed class Subscription
     /// <param name="resources">The resources that the proxy should have.</param>
     /// <param name="removes">Whether to remove all other resources.</param>
     /// <param name="kept">Otherwise, the names of the other resources that stay. Null keeps them all.</param>
-    /// <param name="isSentWhenEmpty">Whether to respond to the first request even if there are no resources.</param>
+    /// <param name="offer">What else decides about the response.</param>
     /// <param name="nextNonce">Called if there is a response.</param>
     public Update? TakeDue(
         IReadOnlyDictionary<string, XdsResource> resources,
         bool removes,
         IReadOnlyList<string>? kept,
-        bool isSentWhenEmpty,
+        (bool IsSentWhenEmpty, bool IsPartial) offer,
         Func<string> nextNonce
     )
     {
@@ -154,7 +178,8 @@ internal sealed class Subscription
             removed.AddRange(outdated.Except(kept, StringComparer.Ordinal));
         }
 
-        if (changed.Count + removed.Count == 0 && (_hasResponded || (resources.Count == 0 && !isSentWhenEmpty)))
+        AddMissing(resources, offer.IsPartial, changed, removed);
+        if (changed.Count + removed.Count == 0 && (_hasResponded || (resources.Count == 0 && !offer.IsSentWhenEmpty)))
         {
             // The rejected change may have been reverted.
             Rejection = null;
@@ -163,9 +188,40 @@ internal sealed class Subscription
 
         _again.Clear();
         (_hasResponded, _isPendingOutdated) = (true, false);
+        var names = changed.ConvertAll(static it => it.Name);
+        _pending = new Pending(nextNonce(), names, removed, [.. names.Where(name => !_versions.ContainsKey(name))]);
         changed.ForEach(resource => SetVersion(resource.Name, resource.Version));
-        _pending = new Pending(nextNonce(), changed.ConvertAll(static it => it.Name), removed);
         return new Update(_pending.Nonce, changed, removed);
+    }
+
+    /// <summary>
+    /// Responds for the awaited names that have no resource. For example, a cluster can be replaced before the proxy has asked
+    /// for its endpoints. Envoy would wait 15 seconds for them, and acknowledge no clusters meanwhile.
+    /// </summary>
+    private void AddMissing(
+        IReadOnlyDictionary<string, XdsResource> resources,
+        bool isPartial,
+        List<XdsResource> changed,
+        List<string> removed
+    )
+    {
+        // In a partial configuration, a resource may only be late. The proxy then keeps the version that it has.
+        var missing = (_awaited ?? []).Where(name =>
+            !resources.ContainsKey(name) && !(isPartial && _versions.ContainsKey(name))
+        );
+        foreach (var name in missing.Except(removed, StringComparer.Ordinal).ToList())
+        {
+            if (XdsResource.CreateEmpty(_type, name) is { } empty)
+            {
+                changed.Add(empty);
+            }
+            else
+            {
+                removed.Add(name);
+            }
+        }
+
+        _awaited = null;
     }
 
     private bool IsDue(XdsResource resource) =>
@@ -187,6 +243,7 @@ internal sealed class Subscription
         {
             (_isPaused, _settled) = (!_isPendingOutdated, null);
             update.Changed.ForEach(name => SetVersion(name, UnknownVersion));
+            update.Removed.FindAll(_versions.ContainsKey).ForEach(name => SetVersion(name, UnknownVersion));
         }
         else if (update.Removed.Count > 0)
         {
@@ -205,6 +262,8 @@ internal sealed class Subscription
             _again.TrimExcess();
             _pending?.Changed.TrimExcess();
             _pending?.Removed.TrimExcess();
+            _pending?.Added.TrimExcess();
+            _awaited?.TrimExcess();
         }
     }
 
@@ -222,5 +281,6 @@ internal sealed class Subscription
 
     private static long EstimateBytes(string text) => BytesPerName + (2L * text.Length);
 
-    private sealed record Pending(string Nonce, List<string> Changed, List<string> Removed);
+    /// <summary>An unacknowledged response. <c>Added</c> has the changed names that are new to the proxy.</summary>
+    private sealed record Pending(string Nonce, List<string> Changed, List<string> Removed, HashSet<string> Added);
 }

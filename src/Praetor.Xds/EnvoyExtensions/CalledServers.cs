@@ -76,7 +76,11 @@ internal static class CalledServers
         var clusters = draft.Before[ResourceType.Cluster];
         if (target.Service.Name.Length > 0 || target.Address() is not var (host, port))
         {
-            return draft.IsSample ? target.Service.Name : FindUpstreamCluster(clusters.Values, target.Service.Name);
+            var called = draft.IsSample
+                ? target.Service.Name
+                : FindUpstreamCluster(clusters.Values, target.Service.Name);
+            draft.CalledClusters.Add(called);
+            return called;
         }
 
         // Choose an unused name, because an earlier extension of the same kind may call another address.

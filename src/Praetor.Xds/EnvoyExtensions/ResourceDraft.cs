@@ -34,6 +34,9 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
     /// <summary>Whether the resources belong to no real proxy, so that an extension may call any upstream.</summary>
     public bool IsSample { get; init; }
 
+    /// <inheritdoc cref="ResourceSet.CalledClusters"/>
+    public List<string> CalledClusters { get; } = [.. before.CalledClusters];
+
     public IEnumerable<Assignment> Assignments { get; set; } = before.Assignments;
 
     /// <summary>Changes a copy of a resource in <see cref="Before"/>. Call it at most once for each resource.</summary>
@@ -44,5 +47,10 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
     public void Add(Cluster cluster) =>
         _changed.Add(XdsResource.Create(ResourceType.Cluster, cluster.Name, cluster, budget));
 
-    public ResourceSet Finish() => before.With(_changed, Assignments, budget);
+    public ResourceSet Finish()
+    {
+        var resources = before.With(_changed, Assignments, budget);
+        resources.CalledClusters = CalledClusters;
+        return resources;
+    }
 }

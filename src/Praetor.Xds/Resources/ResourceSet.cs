@@ -48,6 +48,20 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// </summary>
     public TrafficKey? TrafficKey { private get; set; }
 
+    /// <summary>The names of the upstream clusters that the proxy's extensions call.</summary>
+    public IReadOnlyList<string> CalledClusters { get; set; } = [];
+
+    /// <summary>The listener that enforces a sidecar's intentions. Null for a gateway, and if the listener is closed.</summary>
+    public XdsResource? PublicListener =>
+        this[ResourceType.Listener].Values.FirstOrDefault(static it => it.TrafficKey == TrafficKey.Inbound);
+
+    /// <summary>The names of the clusters that the <see cref="PublicListener"/> may refer to.</summary>
+    public IEnumerable<string> PublicClusters =>
+        this[ResourceType.Cluster]
+            .Values.Where(static it => it.TrafficKey?.Direction != TrafficKey.Outbound.Direction)
+            .Select(static it => it.Name)
+            .Concat(CalledClusters);
+
     /// <summary>The leaf certificate in the resources, for the proxy's status. Set only for a whole sidecar.</summary>
     public IssuedCert? Leaf { get; set; }
 
@@ -170,6 +184,7 @@ internal sealed class ResourceSet(RenderBudget budget)
             Rejection = Rejection,
             SentWhenEmpty = SentWhenEmpty,
             KeptListeners = KeptListeners,
+            CalledClusters = CalledClusters,
             Certificate = Certificate,
         };
 

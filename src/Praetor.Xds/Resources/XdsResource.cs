@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using Envoy.Config.Endpoint.V3;
+using Envoy.Config.Route.V3;
 using Google.Protobuf;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Graph;
@@ -82,7 +84,21 @@ internal sealed record XdsResource
     public static XdsResource Create(ResourceType type, string name, IMessage value, RenderBudget budget)
     {
         budget.Charge(value.CalculateSize() + BytesAround);
-        var bytes = EnvoyRules.Checked(value).ToByteString();
+        return Encode(type, name, EnvoyRules.Checked(value));
+    }
+
+    /// <summary>Creates a load assignment or route configuration without content. Returns null for the other types.</summary>
+    public static XdsResource? CreateEmpty(ResourceType type, string name) =>
+        type switch
+        {
+            ResourceType.Assignment => Encode(type, name, new ClusterLoadAssignment { ClusterName = name }),
+            ResourceType.Route => Encode(type, name, new RouteConfiguration { Name = name }),
+            _ => null,
+        };
+
+    private static XdsResource Encode(ResourceType type, string name, IMessage value)
+    {
+        var bytes = value.ToByteString();
         return new XdsResource(
             type,
             new VersionedResource

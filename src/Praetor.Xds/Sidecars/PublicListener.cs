@@ -6,6 +6,7 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Mesh.Chains;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
 using Praetor.Xds.Authorization;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
@@ -69,16 +70,17 @@ internal sealed class PublicListener(
             chain.TransportSocket = tls;
         }
 
-        if (
-            proxy.Service.Proxy is
-            { MutualTlsMode: "permissive", Mode: CentralConfig.Transparent, LocalServicePort: > 0 and var port }
-        )
+        if (IsPermissive(proxy.Service.Proxy))
         {
-            AddPermissive(listener, port);
+            AddPermissive(listener, proxy.Service.Proxy.LocalServicePort);
         }
 
         return listener;
     }
+
+    /// <summary>Whether the listener also accepts traffic without mTLS.</summary>
+    public static bool IsPermissive(ConnectProxyConfig proxy) =>
+        proxy is { MutualTlsMode: "permissive", Mode: CentralConfig.Transparent, LocalServicePort: > 0 };
 
     private Listener? Own(string host, MeshConfig? mesh)
     {

@@ -11,7 +11,7 @@ if (
 )
 {
     Console.Error.WriteLine(
-        "usage: Praetor.XdsReplay --binary FILE [--recordings DIRECTORY] [--differences FILE] [--only PATTERN,...] [--jobs N]"
+        "usage: Praetor.XdsReplay --binary FILE [--recordings DIRECTORY]... [--differences FILE] [--only PATTERN,...] [--jobs N]"
     );
     return 2;
 }
@@ -21,8 +21,9 @@ var only = options["--only"].SelectMany(static it => it.Split(',')).Select(Diffe
 await using var agents = new AgentPool(Path.GetFullPath(options["--binary"].Last()));
 var cases = new List<(string Name, Func<Task> Play)>();
 foreach (
-    var file in Directory
-        .GetFiles(options["--recordings"].LastOrDefault("tests/recordings/xds/recordings"), "*.json")
+    var file in options["--recordings"]
+        .DefaultIfEmpty("tests/recordings/xds/recordings")
+        .SelectMany(static it => Directory.GetFiles(it, "*.json"))
         .Order(StringComparer.Ordinal)
 )
 {
@@ -31,7 +32,11 @@ foreach (
     {
         foreach (var exchange in list.OfType<JsonObject>().Where(static it => it.ContainsKey("events")))
         {
-            cases.Add(($"protocol/{exchange["name"]}", () => new ProtocolCase(exchange, agents).PlayAsync()));
+            var title = $"protocol/{exchange["name"]}";
+            var events = exchange["events"]!.AsArray();
+            var omitted = events.Where((_, at) => differences.Covers(title, $"event {at}")).ToList();
+            omitted.ForEach(it => events.Remove(it));
+            cases.Add((title, () => new ProtocolCase(exchange, agents).PlayAsync()));
         }
     }
     else if (content is JsonObject scenario && scenario.ContainsKey("responses"))

@@ -105,9 +105,11 @@ class Envoy:
     """Receives and acknowledges a proxy's resources. `clusters`, `endpoints`, `listeners` and `routes` have them by name.
 
     With `tls`, which is an SSLContext, the client connects to the port 8503 instead of 8502.
+    While `marker` is set, the client rejects each listener that contains that text, and applies the other listeners.
     """
 
-    def __init__(self, agent, proxy, node="", token="", source="", program=("", ""), tls=None):
+    def __init__(self, agent, proxy, node="", token="", source="", program=("", ""), tls=None, marker=""):
+        self.marker = marker
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
         self.node = encode_node(proxy, node, program)
@@ -124,9 +126,10 @@ class Envoy:
         self.send_request("clusters")
         threading.Thread(target=self.follow, daemon=True).start()
 
-    def send_request(self, kind, names=(), dropped=(), nonce=b""):
+    def send_request(self, kind, names=(), dropped=(), nonce=b"", error=""):
         listed = b"".join(encode_field(3, it) for it in names) + b"".join(encode_field(4, it) for it in dropped)
-        request = encode_message(self.node + encode_field(2, URLS[kind]) + listed + encode_field(6, nonce))
+        reply = encode_field(6, nonce) + (encode_field(7, encode_field(2, error)) if error else b"")
+        request = encode_message(self.node + encode_field(2, URLS[kind]) + listed + reply)
         self.connection.sendall(b"".join(encode_data(request[at : at + 16384]) for at in range(0, len(request), 16384)))
 
     def read_frames(self):
@@ -151,6 +154,8 @@ class Envoy:
         }
         is_first = not self.received
         self.received.append((kind, sorted(sent)))
+        rejected = [name for name, it in sent.items() if kind == "listeners" and self.marker and self.marker in str(it)]
+        sent = {name: it for name, it in sent.items() if name not in rejected}
         setattr(
             self,
             kind,
@@ -164,7 +169,8 @@ class Envoy:
             self.subscribe("endpoints", {name for name, it in self.clusters.items() if "eds_cluster_config" in it})
         if kind == "listeners":
             self.subscribe("routes", set(find_values(self.listeners, "route_config_name")))
-        self.send_request(kind, nonce=dict(response)[NONCE])
+        error = "".join(f"{name}: cannot use {self.marker}\n" for name in rejected)
+        self.send_request(kind, nonce=dict(response)[NONCE], error=error)
         if is_first:
             self.send_request("listeners")
 

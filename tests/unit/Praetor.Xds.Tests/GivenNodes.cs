@@ -16,7 +16,7 @@ namespace Praetor.Xds.Tests;
 /// <summary>Renders derived nodes from config entries, without a graph and without servers.</summary>
 internal sealed class GivenNodes(ConfigEntry[] entries)
 {
-    private static readonly AgentSettings AgentSettings = new("dc1", AllowsByDefault: false, [])
+    public static readonly AgentSettings AgentSettings = new("dc1", AllowsByDefault: false, [])
     {
         Domains = ["consul"],
     };

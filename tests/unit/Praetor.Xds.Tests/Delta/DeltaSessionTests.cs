@@ -190,6 +190,40 @@ public sealed class DeltaSessionTests
         Expect(ResourceType.Route, "routes");
     }
 
+    /// <summary>Bug: Envoy waited 15 seconds for the endpoints of a cluster that had been replaced.</summary>
+    [Fact]
+    public void Subscribed_name_without_a_resource_gets_one_response()
+    {
+        Settle(BuildSet("db"));
+
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Assignment.Url(), Subscribe = { "gone" } });
+        QueryResult(Expect(ResourceType.Assignment, "gone"));
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Secret.Url(), Subscribe = { "gone" } });
+        var secrets = Expect(ResourceType.Secret);
+        QueryResult(secrets);
+        _session.Offer(BuildSet("db"), isPartial: false);
+
+        Assert.Equal(["gone"], secrets.Removed);
+        Assert.Null(_session.Next());
+    }
+
+    [Fact]
+    public void Proxy_that_reconnects_keeps_the_endpoints_of_a_missing_upstream()
+    {
+        Settle(BuildSet("db"));
+
+        _session.Receive(
+            new DeltaRequest
+            {
+                TypeUrl = ResourceType.Assignment.Url(),
+                Subscribe = { "late" },
+                InitialVersions = { ["late"] = "1" },
+            }
+        );
+
+        Assert.Null(_session.Next());
+    }
+
     [Fact]
     public void A_secret_is_sent_when_a_listener_has_asked_for_it()
     {
