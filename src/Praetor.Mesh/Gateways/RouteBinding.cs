@@ -30,11 +30,7 @@ internal sealed class RouteBinding
         // get a chain that it cannot serve.
         var fault = Route
             .ServiceNames()
-            .Select(chainOf)
-            .Select(chain =>
-                chain.Fault
-                ?? (chain.Protocol == Protocol ? null : "route protocol does not match targeted service protocol")
-            )
+            .Select(service => ValidateService(service, chainOf(service)))
             .FirstOrDefault(static it => it is not null);
         _accepted = DecideAcceptance(Route, fault);
     }
@@ -109,6 +105,14 @@ internal sealed class RouteBinding
                     )
                 )
             );
+    }
+
+    private string? ValidateService(string service, (string Protocol, string? Fault) chain)
+    {
+        // A chain treats service-defaults without a protocol as TCP, but the service's sidecar inherits the protocol.
+        var inherits = chain.Protocol == Protocols.Tcp && _entries.FindDefaults(service) is { Protocol: "" };
+        var fits = chain.Protocol == Protocol || (inherits && NameCase.Same(_entries.Proxies.Protocol, Protocol));
+        return chain.Fault ?? (fits ? null : "route protocol does not match targeted service protocol");
     }
 
     private static EntryCondition DecideAcceptance(IGatewayRoute route, string? chainFault)

@@ -127,6 +127,12 @@ internal sealed class AccessRules
             throw RejectedResourceException.Unsupported($"a rule on the metadata of {matcher.Filter}");
         }
 
+        if (matcher is { Value.PresentMatch: true, Path.Count: 1 })
+        {
+            // The provider has no issuer, so any token that it has verified matches.
+            return request => matcher.Invert != (request.Claims?.ContainsKey(provider.Key) == true);
+        }
+
         var matches = CompiledMatchers.Compile(matcher.Value?.StringMatch);
         string[] path = [.. matcher.Path.Skip(1).Select(static it => it.Key)];
         return request =>

@@ -52,9 +52,13 @@ internal sealed class JwtVerifier
                 ForeignJson.Read(Encoding.UTF8.GetBytes(EnvoyValues.ReadText(provider.LocalJwks)))
             );
         }
-        catch (AuthMethodException malformed)
+        catch (Exception unusable) when (unusable is AuthMethodException or RejectedResourceException)
         {
-            throw new RejectedResourceException($"the keys of a JWT provider cannot be used: {malformed.Message}");
+            // A rejection would close the listener, also for the requests that need no token.
+            context.Log.Failed(
+                "keys",
+                $"a JWT provider verifies no token, because its keys cannot be used: {unusable.Message}"
+            );
         }
     }
 

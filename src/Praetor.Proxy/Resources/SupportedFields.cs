@@ -170,7 +170,7 @@ internal static class SupportedFields
         type.matcher.RegexMatcher *
         type.matcher.RegexMatchAndSubstitute *
         type.matcher.StringMatcher exact prefix suffix contains safe_regex ignore_case
-        type.matcher.ValueMatcher string_match
+        type.matcher.ValueMatcher string_match present_match
         """;
 
     private static readonly Dictionary<string, HashSet<string>> ByMessage = Table

@@ -139,7 +139,7 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         var provider = EnvoyRules.Checked(BuildProvider(entry));
         if (entry.JsonWebKeySet?.Remote is { } remote)
         {
-            clusters.Add(BuildCluster(entry.Name, remote));
+            clusters.Add(BuildCluster(entry.Name, remote).PreferringIPv4());
         }
 
         return provider.LocalJwks is { HasInlineString: true } keys && !KeySets.HasKeys(keys.InlineString)

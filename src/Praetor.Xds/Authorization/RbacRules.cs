@@ -282,10 +282,14 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
             );
         }
 
-        return BuildClaim(provider, ["iss"], issuer ?? "");
+        // Without an issuer, any claims count. Envoy's present_match also matches a value that is not primitive.
+        return issuer is { Length: > 0 }
+            ? BuildClaim(provider, ["iss"], issuer)
+            : BuildClaim(provider, [], value: null);
     }
 
-    private MetadataMatcher BuildClaim(RequiredJwtProvider provider, IReadOnlyList<string> path, string value)
+    /// <summary>Matches a claim with the value. If the value is null, the claim only has to exist.</summary>
+    private MetadataMatcher BuildClaim(RequiredJwtProvider provider, IReadOnlyList<string> path, string? value)
     {
         var claim = new MetadataMatcher
         {
@@ -295,7 +299,7 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
                 path.Prepend(JwtProviders.FormatPayloadKey(provider.Name))
                     .Select(static key => new MetadataMatcher.Types.PathSegment { Key = key }),
             },
-            Value = new ValueMatcher { StringMatch = new StringMatcher { Exact = value } },
+            Value = value is null ? new() { PresentMatch = true } : new() { StringMatch = new() { Exact = value } },
         };
         _budget.Charge(claim.CalculateSize());
         return EnvoyRules.Checked(claim);

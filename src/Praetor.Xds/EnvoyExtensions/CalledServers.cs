@@ -76,9 +76,7 @@ internal static class CalledServers
         var clusters = draft.Before[ResourceType.Cluster];
         if (target.Service.Name.Length > 0 || target.Address() is not var (host, port))
         {
-            var called = draft.IsSample
-                ? target.Service.Name
-                : FindUpstreamCluster(clusters.Values, target.Service.Name);
+            var called = draft.IsSample ? target.Service.Name : FindUpstreamCluster(draft.Before, target.Service.Name);
             draft.CalledClusters.Add(called);
             return called;
         }
@@ -102,17 +100,18 @@ internal static class CalledServers
 
         var cluster = Clusters.Static(name, Basics.CreateAddress(host, port)).Speaking(protocol);
         cluster.Type = Basics.ParseIP(host) is null ? Cluster.Types.DiscoveryType.StrictDns : cluster.Type;
-        draft.Add(cluster);
+        draft.Add(cluster.PreferringIPv4());
         return name;
     }
 
     /// <summary>
-    /// Prefers the service's own cluster, and otherwise takes the first cluster that its discovery chain leads to. Both
-    /// use mTLS and verify the identity.
+    /// Follows the default route of the upstream. Without one, it takes any cluster that leads to the service. All of them use
+    /// mTLS and verify the identity.
     /// </summary>
-    private static string FindUpstreamCluster(IEnumerable<XdsResource> clusters, string service) =>
-        clusters
-            .Where(it =>
+    private static string FindUpstreamCluster(ResourceSet resources, string service) =>
+        resources.DefaultClusters.Where(it => it.Service == service).Select(static it => it.Cluster).FirstOrDefault()
+        ?? resources[ResourceType.Cluster]
+            .Values.Where(it =>
                 it.TrafficKey is { Target.Length: > 0 } traffic
                 && (traffic.Target == service || traffic.Upstream == service)
                 && !it.Name.StartsWith(UpstreamClusters.MemberPrefix, StringComparison.Ordinal)

@@ -104,7 +104,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 {
                     var route =
                         condition is not null && served is not null
-                            ? new Route(served) { Match = condition }
+                            ? BuildMatched(served, condition)
                             : ChainRoutes.BuildFailure(condition ?? ChainRoutes.MatchAll());
                     context.Budget.Charge(route.CalculateSize());
                     routes.Add((match, route));
@@ -113,6 +113,26 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         }
 
         return routes;
+    }
+
+    /// <summary>
+    /// Copies a rule's route for one of its matches. A plain rewrite of the prefix <c>/shop</c> to <c>/</c> would turn
+    /// <c>/shop/cart</c> into <c>//cart</c>, so that rewrite uses the pattern of Consul 1.22.
+    /// </summary>
+    private static Route BuildMatched(Route served, RouteMatch condition)
+    {
+        var route = new Route(served) { Match = condition };
+        if (route.Route_.PrefixRewrite == "/" && condition.Prefix is [.., not '/'])
+        {
+            route.Route_.PrefixRewrite = "";
+            route.Route_.RegexRewrite = new()
+            {
+                Pattern = Matchers.Pattern($"^{Matchers.Quoted(condition.Prefix)}(/?)(.*)"),
+                Substitution = @"/\2",
+            };
+        }
+
+        return route;
     }
 
     /// <exception cref="RenderException">Envoy would reject the match, or it exceeds the budget.</exception>

@@ -24,6 +24,9 @@ internal sealed record NodeState
     /// <summary>Whether the servers have rejected the last query as invalid, so that waiting does not help.</summary>
     public bool IsInvalid { get; init; }
 
+    /// <summary>Whether the last attempt has failed, so that the value may be outdated.</summary>
+    public bool HasFailed { get; init; }
+
     /// <summary>The messages for the operator about this node and about all nodes that it has read.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
@@ -51,6 +54,7 @@ internal sealed record NodeState
         this with
         {
             IsWaiting = false,
+            HasFailed = true,
             IsPartial = Value is null,
             Notes = [Shorten($"{key.Subject}: {cause}")],
         };

@@ -68,6 +68,9 @@ internal sealed class RenderContext
     /// <inheritdoc cref="NodeState.IsInvalid"/>
     public bool IsInvalid(NodeKey query) => _find(query).IsInvalid;
 
+    /// <inheritdoc cref="NodeState.HasFailed"/>
+    public bool HasFailed(NodeKey query) => _find(query).HasFailed;
+
     /// <summary>
     /// Renders an optional piece of the node. If the piece fails, the method adds a note and returns null. An exhausted
     /// budget still fails the whole node.

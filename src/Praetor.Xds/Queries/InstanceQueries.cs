@@ -157,7 +157,7 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
             // Sort the instances, because the servers shuffle them and each new order would be a new version.
             reply =>
                 Instances.Create(
-                    reply.Service,
+                    FindSpelling(reply),
                     reply.Datacenter,
                     context,
                     reply.Nodes?.OrderBy(static it => $"{it.Node?.Name}/{it.Service?.ID}", StringComparer.Ordinal)
@@ -171,4 +171,12 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
             }
             : error;
     }
+
+    /// <summary>A prepared query ignores the case of its service, but the instances' certificates have their own spelling.</summary>
+    private static string FindSpelling(PreparedQueryExecuteResponse reply) =>
+        (reply.Nodes ?? [])
+            .Select(static it => ProxyRegistration.GetIdentity(it.Service ?? NodeService.Empty))
+            .Where(it => NameCase.Same(it, reply.Service))
+            .Min(StringComparer.Ordinal)
+        ?? reply.Service;
 }

@@ -200,6 +200,28 @@ internal static class ChainRoutes
             ? splits.Select(it => new Share(chain.GetCluster(chain.GetNode(it.NextNode)), it.Weight, it.Definition))
             : [new Share(chain.GetCluster(node), 100, null)];
 
+    /// <summary>Returns the cluster with the largest weight in the first route that matches all requests.</summary>
+    public static string FindDefaultCluster(DiscoveryChain chain)
+    {
+        var start = chain.GetNode(chain.StartNode);
+        var route = start.Routes?.FirstOrDefault(static it =>
+            it.Definition?.Match?.Http
+                is null
+                    or {
+                        PathExact: "",
+                        PathPrefix: "" or "/",
+                        PathRegex: "",
+                        Header: null or [],
+                        QueryParam: null or [],
+                        Methods: null or []
+                    }
+        );
+        return ListShares(chain, route is null ? start : chain.GetNode(route.NextNode))
+            .OrderByDescending(static it => it.Weight)
+            .First()
+            .Cluster;
+    }
+
     /// <summary>Returns a route's hash policies. The list is empty unless the load balancer is hash-based.</summary>
     public static IEnumerable<RouteAction.Types.HashPolicy> BuildHashPolicies(LoadBalancer? balancer) =>
         balancer?.IsHashBased() == true

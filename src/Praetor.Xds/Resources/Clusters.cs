@@ -116,6 +116,17 @@ internal static class Clusters
         return cluster;
     }
 
+    /// <summary>By default, a DNS cluster uses only the IPv6 addresses of a host name that has both kinds.</summary>
+    public static Cluster PreferringIPv4(this Cluster cluster)
+    {
+        if (cluster.Type is Cluster.Types.DiscoveryType.StrictDns or Cluster.Types.DiscoveryType.LogicalDns)
+        {
+            cluster.DnsLookupFamily = Cluster.Types.DnsLookupFamily.V4Preferred;
+        }
+
+        return cluster;
+    }
+
     /// <summary>Enables HTTP/2 if the protocol requires it.</summary>
     public static Cluster Speaking(this Cluster cluster, string protocol)
     {

@@ -61,6 +61,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
             context.Note(DescribeMissingEndpoints(hasInstances: instances is not [], isAnyHealthy));
         }
 
+        var isUsable = ChooseUsable(context, called ?? []);
         var endpoints = new List<(int Distance, LbEndpoint Endpoint)>();
         foreach (var instance in isKnown ? called ?? [] : [])
         {
@@ -74,10 +75,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
 
             var distance = Near?.DistanceTo(instance.Place) ?? 0;
 
-            // Consul ignores the health of the gateways between datacenters, but not of the gateways of peers.
-            var isHealthy =
-                isAnyHealthy && (IsHealthy(instance) || (Gateways is not null && Query is not ImportedInstancesQuery));
-            endpoints.Add((distance, BuildEndpoint(instance, isHealthy)));
+            endpoints.Add((distance, BuildEndpoint(instance, isAnyHealthy && isUsable(instance))));
         }
 
         // Envoy requires consecutive priorities.
@@ -91,6 +89,21 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         {
             IsPlaceholder = !isKnown,
         };
+    }
+
+    /// <summary>
+    /// Consul ignores the health of the gateways between datacenters. Here they all stay in use only if none is healthy or their
+    /// health is unknown, so that a wrong check or an unreachable datacenter cannot stop the calls.
+    /// </summary>
+    private Func<Instance, bool> ChooseUsable(RenderContext context, IReadOnlyList<Instance> called)
+    {
+        if (Gateways is null || Query is ImportedInstancesQuery)
+        {
+            return IsHealthy;
+        }
+
+        var usesAll = context.HasFailed(Gateways) || called.All(static it => it.Health == HealthStatus.Critical);
+        return it => usesAll || it.Health != HealthStatus.Critical;
     }
 
     private string DescribeMissingEndpoints(bool hasInstances, bool isAnyHealthy)

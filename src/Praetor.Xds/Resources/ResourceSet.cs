@@ -48,6 +48,9 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// </summary>
     public TrafficKey? TrafficKey { private get; set; }
 
+    /// <summary>For each upstream with a discovery chain, the cluster that gets most requests of the default route.</summary>
+    public List<(string Service, string Cluster)> DefaultClusters { get; private init; } = [];
+
     /// <summary>The names of the upstream clusters that the proxy's extensions call.</summary>
     public IReadOnlyList<string> CalledClusters { get; set; } = [];
 
@@ -133,6 +136,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         }
 
         _assignments.AddRange(other?._assignments ?? []);
+        DefaultClusters.AddRange(other?.DefaultClusters ?? []);
         if (other?.Displaced is { } displaced)
         {
             (Displaced ??= new(StringComparer.Ordinal)).UnionWith(displaced);
@@ -175,6 +179,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         Rejection == other.Rejection
         && (Displaced ?? Enumerable.Empty<string>()).SequenceEqual(other.Displaced ?? Enumerable.Empty<string>())
         && KeptListeners.SequenceEqual(other.KeptListeners)
+        && DefaultClusters.SequenceEqual(other.DefaultClusters)
         && _assignments.SequenceEqual(other._assignments)
         && ResourceTypes.All.All(type => this[type].Values.SequenceEqual(other[type].Values));
 
@@ -185,6 +190,7 @@ internal sealed class ResourceSet(RenderBudget budget)
             SentWhenEmpty = SentWhenEmpty,
             KeptListeners = KeptListeners,
             CalledClusters = CalledClusters,
+            DefaultClusters = DefaultClusters,
             Certificate = Certificate,
         };
 

@@ -76,6 +76,16 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             }
         }
 
+        // The cluster of an escape hatch has another name, and is the only cluster of its upstream.
+        if (
+            chain is not null
+            && ChainRoutes.FindDefaultCluster(chain) is var main
+            && resources[ResourceType.Cluster].ContainsKey(main)
+        )
+        {
+            resources.DefaultClusters.Add((Upstream.Service, main));
+        }
+
         return resources;
     }
 

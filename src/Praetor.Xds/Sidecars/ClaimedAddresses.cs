@@ -19,6 +19,9 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
     // The approximate size of one address in each downstream listener.
     private const long BytesPerAddress = 48;
 
+    /// <summary>Whether a config entry lets applications dial all instances directly.</summary>
+    public bool AreAllDirect { get; init; }
+
     public override string Subject => Query.Subject;
 
     public override bool IsCommon => Query.IsCommon;
@@ -32,7 +35,7 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
 
         var addresses = new Addresses(
             Sorted(all.SelectMany(static it => (string[])[it.VirtualIP, it.PlatformIP])),
-            Sorted(all.Where(static it => it.IsDialedDirectly).Select(static it => it.Host))
+            Sorted(all.Where(it => AreAllDirect || it.IsDialedDirectly).Select(static it => it.Host))
         );
         context.Budget.Charge(BytesPerAddress * (addresses.Virtual.Count + addresses.Direct.Count));
         return addresses;
@@ -45,16 +48,14 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
         [.. addresses.Where(static it => it.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 }
 
-/// <summary>The addresses that lead to one target of a chain.</summary>
+/// <summary>The instances of one target of a chain that applications may dial directly.</summary>
 /// <param name="Service">The target's service.</param>
-/// <param name="Addresses">Includes the virtual IPs only if the target is the chain's own service.</param>
-/// <param name="DirectCluster">
-/// The passthrough cluster for instances that are dialed directly. Null if there are no such instances.
-/// </param>
-internal sealed record TargetClaims(string Service, Addresses Addresses, ResourceSet? DirectCluster);
+/// <param name="Addresses">The addresses of the instances.</param>
+/// <param name="Cluster">The passthrough cluster for the instances.</param>
+internal sealed record DirectTarget(string Service, IReadOnlyList<string> Addresses, ResourceSet Cluster);
 
-/// <summary>Finds the addresses of each target that a discovery chain has in this datacenter.</summary>
-internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derived<IReadOnlyList<TargetClaims>>
+/// <summary>Finds the targets of a discovery chain in this datacenter whose instances may be dialed directly.</summary>
+internal sealed record DirectTargets(ChainQuery Chain, string Caller) : Derived<IReadOnlyList<DirectTarget>>
 {
     // This charge makes a chain with thousands of targets fail before their instances are queried.
     private const long BytesPerTarget = 4 * 1024;
@@ -63,9 +64,9 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derive
 
     public override long TextLength => Chain.TextLength;
 
-    protected override IReadOnlyList<TargetClaims>? Render(RenderContext context)
+    protected override IReadOnlyList<DirectTarget>? Render(RenderContext context)
     {
-        if (context.Read(Chain) is not { Targets: { Count: > 0 } targets } chain)
+        if (context.Read(Chain) is not { Targets: { Count: > 0 } targets })
         {
             return null;
         }
@@ -77,13 +78,14 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derive
             where target is { Peer: "", External: false } && target.Datacenter == context.AgentSettings.Datacenter
             let claimed = context.Read(
                 new ClaimedAddresses(UpstreamClusters.BuildInstancesQuery(target, context.AgentSettings))
+                {
+                    AreAllDirect = target.TransparentProxy.DialedDirectly,
+                }
             )
-            where claimed is not null
-            select new TargetClaims(
-                target.Service,
-                target.Service == chain.ServiceName ? claimed : claimed with { Virtual = [] },
-                claimed.Direct.Count > 0 ? BuildDirectCluster(context, target) : null
-            ),
+            where claimed is { Direct.Count: > 0 }
+            let cluster = BuildDirectCluster(context, target)
+            where cluster is not null
+            select new DirectTarget(target.Service, claimed.Direct, cluster),
         ];
     }
 

@@ -54,6 +54,7 @@ internal sealed class OutboundListener(
         var reached = Reach(services);
         AddImports();
         AddServices(reached);
+        AddExplicitUpstreams(services);
         AddDestinations(destinations);
 
         var listener = style.NewListener(context, Name, CreateAddress(_config), TrafficDirection.Outbound);
@@ -104,7 +105,10 @@ internal sealed class OutboundListener(
             );
             var filter = context.Read(new UpstreamFilter(target, style));
             var query = target.Chain!; // A local service always has a chain query.
-            var targets = context.Read(new ClaimingTargets(query, proxy.Identity)) ?? [];
+            var targets = context.Read(new DirectTargets(query, proxy.Identity)) ?? [];
+
+            // A service keeps its own addresses wherever its chain leads, so they come from all of its instances.
+            var own = context.Read(new ClaimedAddresses(new MeshInstancesQuery(name, Datacenter: "", Filter: "")));
 
             // Read the chain only after the filter has been rendered from it. A proxy can continue without a late
             // derived node, but not without a late query.
@@ -113,7 +117,12 @@ internal sealed class OutboundListener(
             {
                 resources.Add(clusters);
                 found.Add(
-                    new(targets, filter, Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []]))
+                    new(
+                        targets,
+                        own?.Virtual ?? [],
+                        filter,
+                        Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []])
+                    )
                 );
             }
         }
@@ -161,13 +170,10 @@ internal sealed class OutboundListener(
 
     private void AddServices(List<Reached> found)
     {
-        foreach (var (targets, filter, addresses) in found)
+        foreach (var (targets, tagged, filter, addresses) in found)
         {
-            foreach (var target in targets)
-            {
-                addresses.AddRange(Claim(target.Addresses.Virtual));
-                AddDirect(target, Claim(target.Addresses.Direct));
-            }
+            addresses.AddRange(Claim(tagged));
+            AddDirect(targets);
 
             if (addresses.Count > 0)
             {
@@ -178,17 +184,40 @@ internal sealed class OutboundListener(
         }
     }
 
-    /// <summary>Adds a filter chain that forwards directly dialed connections to their instance over mTLS.</summary>
-    private void AddDirect(TargetClaims target, List<IPAddress> addresses)
+    /// <summary>
+    /// An explicit upstream has its own listener, but its instances may still be dialed directly. As in Consul, this applies only
+    /// to the services that intentions allow.
+    /// </summary>
+    private void AddExplicitUpstreams(IReadOnlyList<string> allowed)
     {
-        if (addresses.Count > 0 && target.DirectCluster is { } cluster)
+        var names = allowed.ToHashSet(StringComparer.Ordinal);
+        foreach (
+            var upstream in (_config.Upstreams ?? []).Where(it =>
+                !it.CentrallyConfigured && names.Contains(it.DestinationName)
+            )
+        )
         {
-            var statPrefix = $"upstream.{target.Service}.default.default.{context.AgentSettings.Datacenter}";
-            resources.Add(cluster);
-            AddChain(
-                CreateMatch(addresses),
-                style.Tcp(context, statPrefix, cluster[ResourceType.Cluster].Keys.Single())
-            );
+            if (UpstreamTarget.Create(context, upstream, _config.MeshGateway).Chain is { } query)
+            {
+                AddDirect(context.Read(new DirectTargets(query, proxy.Identity)) ?? []);
+            }
+        }
+    }
+
+    /// <summary>Adds the filter chains that forward directly dialed connections to their instance over mTLS.</summary>
+    private void AddDirect(IReadOnlyList<DirectTarget> targets)
+    {
+        foreach (var (service, direct, cluster) in targets)
+        {
+            if (Claim(direct) is { Count: > 0 } addresses)
+            {
+                var statPrefix = $"upstream.{service}.default.default.{context.AgentSettings.Datacenter}";
+                resources.Add(cluster);
+                AddChain(
+                    CreateMatch(addresses),
+                    style.Tcp(context, statPrefix, cluster[ResourceType.Cluster].Keys.Single())
+                );
+            }
         }
     }
 
@@ -277,6 +306,14 @@ internal sealed class OutboundListener(
     private static string GetSortKey(FilterChainMatch match) =>
         match.PrefixRanges.FirstOrDefault()?.AddressPrefix ?? match.ServerNames.FirstOrDefault("");
 
-    /// <summary>A service whose clusters the proxy has, with the addresses that lead to it so far.</summary>
-    private sealed record Reached(IReadOnlyList<TargetClaims> Targets, RoutedFilter Filter, List<IPAddress> Addresses);
+    /// <summary>
+    /// A service whose clusters the proxy has. <c>Tagged</c> has the virtual IPs in the registrations of its instances, and
+    /// <c>Addresses</c> has those that it has claimed so far.
+    /// </summary>
+    private sealed record Reached(
+        IReadOnlyList<DirectTarget> Targets,
+        IReadOnlyList<string> Tagged,
+        RoutedFilter Filter,
+        List<IPAddress> Addresses
+    );
 }

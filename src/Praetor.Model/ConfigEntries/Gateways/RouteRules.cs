@@ -60,11 +60,6 @@ internal static class RouteRules
 
     private static string? Validate(HttpFilters filters) =>
         After("RetryFilter ", RouterRules.ValidateRetries(filters.RetryFilter?.RetryOn))
-        ?? (
-            filters.TimeoutFilter is { RequestTimeout.Nanoseconds: < 0 } or { IdleTimeout.Nanoseconds: < 0 }
-                ? "TimeoutFilter cannot have a negative timeout"
-                : null
-        )
         ?? IntentionRules.ValidateProviders(filters.Jwt);
 
     private static string? Validate(HttpRouteMatch match) =>

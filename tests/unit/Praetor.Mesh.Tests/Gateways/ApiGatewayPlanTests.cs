@@ -26,13 +26,27 @@ public sealed class ApiGatewayPlanTests
     )]
     public void Route_binds_only_if_all_its_services_and_JWT_providers_are_valid(string rule, string reasons)
     {
-        var settled = Settle(AllHttp, Entry("service-defaults", "raw"), Gateway, Route(rule));
+        var settled = Settle(AllHttp, Entry("service-defaults", "raw", "'Protocol':'tcp'"), Gateway, Route(rule));
 
         Assert.Equal(reasons, FormatReasons(Find<HttpRoute>(settled, "http-route").Status));
         Assert.Equal(
             reasons == "Accepted Bound",
             Find<BoundApiGateway>(settled, "bound-api-gateway").Services?.ContainsKey("web")
         );
+    }
+
+    /// <summary>Bug: service-defaults with only a connection limit closed the route for all its services.</summary>
+    [Fact]
+    public void Service_defaults_without_a_protocol_inherit_the_protocol_of_proxy_defaults()
+    {
+        var settled = Settle(
+            AllHttp,
+            Entry("service-defaults", "plain"),
+            Gateway,
+            Route("{'Services':[{'Name':'plain'}]}")
+        );
+
+        Assert.Equal("Accepted Bound", FormatReasons(Find<HttpRoute>(settled, "http-route").Status));
     }
 
     /// <summary>Bug: <c>status</c> did not say that a route was rejected, or why.</summary>
@@ -45,7 +59,7 @@ public sealed class ApiGatewayPlanTests
     )]
     public void Finding_names_the_gateway_of_a_rejected_route_and_the_cause(string rule, string? cause)
     {
-        var settled = Settle(AllHttp, Entry("service-defaults", "raw"), Gateway, Route(rule));
+        var settled = Settle(AllHttp, Entry("service-defaults", "raw", "'Protocol':'tcp'"), Gateway, Route(rule));
 
         var findings = RouteFindings.List(settled.Where(static it => it.Kind == "http-route"));
 

@@ -161,6 +161,41 @@ public sealed class JwtTests : IDisposable
         Assert.Equal(403, await client.GetAsync("/", FormatHeader(CreateToken("valid"))));
     }
 
+    /// <summary>Bug: a provider without an issuer denied every token.</summary>
+    [Theory]
+    [InlineData("wrong issuer", 200)]
+    [InlineData("wrong key", 403)]
+    [InlineData("missing", 403)]
+    public async Task Provider_without_an_issuer_accepts_any_token_that_it_has_verified(string token, int expected)
+    {
+        const string Verified =
+            "'filter':'envoy.filters.http.jwt_authn','path':[{'key':'jwt_payload_okta'}],'value':{'presentMatch':true}";
+        var config = Sidecar()
+            .With("okta", "'issuer':''")
+            .With(
+                "RBAC",
+                "'rules':{'policies':{'p':{'permissions':[{'any':true}],'principals':[{'metadata':{"
+                    + Verified
+                    + "}}]}}}"
+            );
+        await using var proxy = await TestProxy.StartAsync(config);
+        var client = await proxy.ConnectAsAsync("api");
+
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", FormatHeader(CreateToken(token))));
+    }
+
+    /// <summary>Bug: the proxy closed the listener, also for the requests that need no token.</summary>
+    [Fact]
+    public async Task Missing_key_file_denies_only_the_requests_that_need_a_token()
+    {
+        var config = Sidecar().With("localJwks", "'inlineBytes':null,'filename':'/missing/keys.json'");
+        await using var proxy = await TestProxy.StartAsync(config);
+        var client = await proxy.ConnectAsAsync("api");
+
+        await proxy.AssertOutcomeAsync(403, await client.GetAsync("/", FormatHeader(CreateToken("valid"))));
+        proxy.AssertLogged("/missing/keys.json");
+    }
+
     [Fact]
     public async Task JWT_is_verified_again_for_each_request_of_a_connection()
     {

@@ -1,12 +1,15 @@
+using Envoy.Config.Cluster.V3;
 using Envoy.Extensions.AccessLoggers.OpenTelemetry.V3;
 using Envoy.Extensions.Filters.Http.ExtAuthz.V3;
 using Envoy.Extensions.Filters.Http.Fault.V3;
 using Envoy.Extensions.Filters.Network.TcpProxy.V3;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.EnvoyExtensions;
 using Praetor.Xds.Resources;
 using Xunit;
+using static Praetor.Xds.Tests.Gateways.RenderedGateway;
 using static Praetor.Xds.Tests.RenderedSidecar;
 
 namespace Praetor.Xds.Tests.EnvoyExtensions;
@@ -69,6 +72,40 @@ public sealed class ExtensionPassTests
         Assert.Equal(Plain, optional.FormatFilters(Public));
         Assert.Contains("AWS Lambda", Assert.Single(optional.State.Notes), StringComparison.Ordinal);
         Assert.Contains("AWS Lambda", required.Resources.Rejection, StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: the extension called the first cluster by name, even a subset without traffic.</summary>
+    [Theory]
+    [InlineData("{'Match':{'HTTP':{'PathPrefix':'/x'}},'Destination':{'ServiceSubset':'blue'}}", "green.a.")]
+    [InlineData("{'Destination':{'ServiceSubset':'red'}}", "red.a.")]
+    public void Ext_authz_follows_the_default_route_of_its_target(string route, string cluster)
+    {
+        var extension = FormatExtension("ext-authz", "'Config':{'HttpService':{'Target':{'Service':{'Name':'a'}}}}");
+        var proxy = new RenderedSidecar(
+            $"{Http},'EnvoyExtensions':[{extension}]",
+            AllHttp,
+            Entry<ServiceResolver>(
+                ConfigEntryKinds.ServiceResolver,
+                "{'Name':'a','Subsets':{'blue':{},'green':{},'red':{}}}"
+            ),
+            Entry<ServiceSplitter>(
+                ConfigEntryKinds.ServiceSplitter,
+                "{'Name':'a','Splits':[{'Weight':10,'ServiceSubset':'blue'},{'Weight':90,'ServiceSubset':'green'}]}"
+            ),
+            Entry<ServiceRouter>(ConfigEntryKinds.ServiceRouter, $"{{'Name':'a','Routes':[{route}]}}")
+        );
+
+        var filter = proxy.UnpackManager(Public).HttpFilters[^2].TypedConfig.Unpack<ExtAuthz>();
+        Assert.Equal(proxy.ParseCluster(cluster).Name, filter.HttpService.ServerUri.Cluster);
+    }
+
+    /// <summary>Bug: Envoy called only the IPv6 address, and an optional extension then allowed all requests.</summary>
+    [Fact]
+    public void Cluster_for_a_host_name_prefers_IPv4()
+    {
+        var proxy = With(FormatExtension("ext-authz", "'Config':{'HttpService':{'Target':{'URI':'localhost:1'}}}"));
+
+        Assert.Equal(Cluster.Types.DnsLookupFamily.V4Preferred, proxy.ParseCluster("local_ext_authz").DnsLookupFamily);
     }
 
     [Fact]

@@ -125,6 +125,39 @@ public sealed class ApiProxyTests
         );
     }
 
+    /// <summary>Bug: the service received <c>//cart</c> for <c>/shop/cart</c>.</summary>
+    [Theory]
+    [InlineData("/v1.0", "/", @"^/v1\.0(/?)(.*)")]
+    [InlineData("/shop/", "/", null)]
+    [InlineData("/shop", "/new/", null)]
+    public void Only_a_rewrite_that_would_give_a_leading_double_slash_uses_a_pattern(
+        string prefix,
+        string path,
+        string? pattern
+    )
+    {
+        var gateway = Render(
+            "'Hostname':''",
+            $$"""{'Matches':[{'Path':{'Match':'prefix','Value':'{{prefix}}'} }],'Filters':{'URLRewrite':{'Path':'{{path}}'} },'Services':[{'Name':'a'}]}"""
+        );
+
+        var action = Assert.Single(ListRoutes(gateway)).Route_;
+        Assert.Equal(
+            (pattern, pattern is null ? path : ""),
+            (action.RegexRewrite?.Pattern.Regex, action.PrefixRewrite)
+        );
+    }
+
+    /// <summary>Bug: the write was rejected.</summary>
+    [Fact]
+    public void Negative_timeout_of_a_rule_disables_the_timeout()
+    {
+        const string Rule = "{'Filters':{'TimeoutFilter':{'RequestTimeout':-1}},'Services':[{'Name':'a'}]}";
+
+        Assert.Null(RenderedSidecar.Json<HttpRoute>($"{{'Name':'r','Rules':[{Rule}]}}").Fault());
+        Assert.Equal(new(), Assert.Single(ListRoutes(Render("'Hostname':''", Rule))).Route_.Timeout);
+    }
+
     [Fact]
     public void Retries_timeouts_response_headers_and_the_size_of_headers_reach_Envoy()
     {
