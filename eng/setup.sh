@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what stages of the tests need beside the .NET SDK: Debian packages, which takes root or sudo, npm packages, and programs of conda-forge.
 #
-#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, image, kubernetes, web-ui, other-tools, consul, mesh, s3, firewalls, clocks, fuzz
+#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, image, kubernetes, web-ui, other-tools, consul, mesh, s3, firewalls, clocks, xds, fuzz
 set -euo pipefail
 # Stages run beside each other, and only one of them can install at a time.
 [ -n "${PRAETOR_SETUP_LOCKED:-}" ] || PRAETOR_SETUP_LOCKED=1 exec flock --close "$0" "$0" "$@"
@@ -117,6 +117,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     ;;
   consul) programs+=(consul) ;;
   vault) programs+=(vault) ;;
+  xds) need xz xz-utils ;;
   fuzz) need afl-fuzz afl++ ;;
   clocks) need faketime faketime ;;
   s3) programs+=(seaweedfs) ;;

@@ -65,12 +65,17 @@ stage_traffic() {
 
 # Replays of Consul's xDS responses and of its bootstrap files for Envoy.
 stage_xds() {
+  eng/setup.sh xds
   once build
   use_executable
   use_own_network
   local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,peer-failover,protocol/acl-*,protocol/wildcard-*')
+  recordings+=(--only 'transparent-dialed-*,*-keeps-tagged-address,*-without-protocol,extension-ext-authz-*')
+  recordings+=(--only 'generated-*-tame-160,generated-*-tame-691,generated-api-gateway-tame-146')
   local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
   if is_full; then recordings=() bootstraps=(); fi
+  tar -xJf tests/recordings/xds/generated.tar.xz -C "$run"
+  recordings+=(--recordings tests/recordings/xds/recordings --recordings "$run/generated")
   # More agents that start at once beside another stage can exceed the 8 s that establishing a peering may take.
   check "${network[@]}" dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --jobs 2 --binary "$PRAETOR_BINARY" "${recordings[@]}"
   suite tests/recordings/bootstraps/run "$PRAETOR_BINARY" "${bootstraps[@]}"
