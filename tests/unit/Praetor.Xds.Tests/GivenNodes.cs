@@ -34,14 +34,11 @@ internal sealed class GivenNodes(ConfigEntry[] entries)
 
     /// <summary>Decodes JSON with single quotes, in which each <c>&lt;a|b&gt;</c> is a random choice.</summary>
     public static T Choose<T>(string text, Random random)
-        where T : IJsonRecord<T> =>
-        GoJson.Decode<T>(
-            Encoding.UTF8.GetBytes(
-                Regex
-                    .Replace(text, "<([^>]*)>", it => random.GetItems(it.Groups[1].Value.Split('|'), 1)[0])
-                    .Replace('\'', '"')
-            )
-        );
+        where T : IJsonRecord<T> => GoJson.Decode<T>(Encoding.UTF8.GetBytes(Choose(text, random).Replace('\'', '"')));
+
+    /// <summary>Replaces each <c>&lt;a|b&gt;</c> with a random choice.</summary>
+    public static string Choose(string text, Random random) =>
+        Regex.Replace(text, "<([^>]*)>", it => random.GetItems(it.Groups[1].Value.Split('|'), 1)[0]);
 
     public NodeState ResolveState(NodeKey key) =>
         key is IDerived ? RenderContext.Render(key, AgentSettings, ResolveState, new())

@@ -1,7 +1,6 @@
 using System.Text;
 using Praetor.Model.Catalog;
 using Praetor.Xds.Delta;
-using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Sidecars;
 
@@ -15,7 +14,7 @@ internal sealed class SimulatedSidecar
 {
     public const string Marker = "marked";
 
-    private readonly Dictionary<NodeKey, NodeState> _states = [];
+    private readonly RememberingAgent _agent = new();
     private ProxyRegistration? _registration;
 
     public SimulatedSidecar()
@@ -60,8 +59,7 @@ internal sealed class SimulatedSidecar
             }
         );
         var proxy = _registration = _registration?.IsSameAs(latest) == true ? _registration : latest;
-        var rendered = new Dictionary<NodeKey, NodeState>();
-        var state = Render(new ProxyResources(proxy));
+        var state = _agent.Render(new ProxyResources(proxy), servers);
         var resources = state is { IsWaiting: false, Value: ResourceSet value }
             ? value
             : throw new InvalidOperationException(string.Join('\n', state.Notes));
@@ -70,7 +68,7 @@ internal sealed class SimulatedSidecar
             Session.Offer(resources, state.IsPartial);
             Session.OfferFallback(
                 Session.FallbackSource is var (accepted, rejected)
-                    ? (XdsResource?)Render(new FallbackListener(proxy, accepted, rejected)).Value
+                    ? (XdsResource?)_agent.Render(new FallbackListener(proxy, accepted, rejected), servers).Value
                     : null
             );
             if (Session.Next() is not { } response)
@@ -82,12 +80,6 @@ internal sealed class SimulatedSidecar
         }
 
         throw new InvalidOperationException("The stream does not come to rest.");
-
-        NodeState Render(NodeKey key) =>
-            key is not IDerived ? servers.ResolveState(key)
-            : rendered.TryGetValue(key, out var known) ? known
-            : rendered[key] = _states[key] =
-                RenderContext.Render(key, GivenNodes.AgentSettings, Render, _states.GetValueOrDefault(key, new()));
     }
 
     private static string ToText(VersionedResource resource) => Encoding.Latin1.GetString(resource.Resource.Value.Span);

@@ -3,7 +3,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Delta;
-using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
 using Xunit;
@@ -20,7 +19,7 @@ public sealed class FaultyUpstreamTests
         RenderedSidecar.Json<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}").Normalize()
     );
 
-    private readonly Dictionary<NodeKey, NodeState> _states = [];
+    private RememberingAgent _agent = new();
 
     /// <summary>Bug: the proxy got no further update, including new intentions.</summary>
     [Fact]
@@ -98,7 +97,7 @@ public sealed class FaultyUpstreamTests
         ]);
 
         var running = Render(nodes, $"'Upstreams':[{Upstream}]");
-        _states.Clear();
+        _agent = new();
         var restarted = Render(nodes, $"'Upstreams':[{Upstream}]");
 
         Assert.True(running.IsSameAs(restarted));
@@ -118,16 +117,6 @@ public sealed class FaultyUpstreamTests
         var service = RenderedSidecar.Json<NodeService>(
             $"{{'Kind':'connect-proxy','ID':'p','Service':'p','Port':21000,'Proxy':{{'DestinationServiceName':'web','LocalServicePort':80,{fields}}}}}"
         );
-        return Assert.IsType<ResourceSet>(RenderNode(new ProxyResources(new ProxyRegistration(service))).Value);
-
-        NodeState RenderNode(NodeKey key) =>
-            key is IDerived
-                ? _states[key] = RenderContext.Render(
-                    key,
-                    new AgentSettings("dc1", AllowsByDefault: false, []),
-                    RenderNode,
-                    _states.GetValueOrDefault(key, new())
-                )
-                : nodes.ResolveState(key);
+        return _agent.RenderProxy(new ProxyRegistration(service), nodes);
     }
 }
