@@ -42,6 +42,7 @@ public static class FindingKinds
     public const string CASigning = "ca-signing";
     public const string IntentionsFrozen = "intentions-frozen";
     public const string ProxyRejects = "proxy-rejects";
+    public const string InvalidEntry = "invalid-entry";
     public const string ProxyCertificate = "proxy-certificate";
     public const string ProxyDisconnected = "proxy-disconnected";
     public const string GatewayDown = "gateway-down";
@@ -79,6 +80,7 @@ public static class FindingKinds
         CASigning,
         IntentionsFrozen,
         ProxyRejects,
+        InvalidEntry,
         ProxyCertificate,
         GatewayDown,
         GatewayNoListener,

@@ -19,6 +19,7 @@ internal static class DiagnosisFeature
             core.Raft,
             core.Directory,
             core.Proposals,
+            core.Seams.ValidateRendering,
             core.Settings,
             core.Time
         ).AddTo(core.Methods);

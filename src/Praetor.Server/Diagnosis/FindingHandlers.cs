@@ -34,6 +34,7 @@ internal sealed class FindingHandlers(
     RaftNode raft,
     ServerDirectory servers,
     Proposals proposals,
+    Func<ConfigEntry, string?> validateRendering,
     ServerSettings settings,
     TimeProvider time
 )
@@ -77,6 +78,12 @@ internal sealed class FindingHandlers(
                 .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
                 .. CatalogFindings.Examine(catalog, service => starting.Value.Contains(service)),
                 .. Worst(RouteFindings.List(ListRoutes(view).Where(it => permissions.CanRead(it)))),
+                .. Worst(
+                    EntryFindings.List(
+                        view.ConfigEntries(null).Value.Where(it => permissions.CanRead(it)),
+                        validateRendering
+                    )
+                ),
                 .. Worst(MeshFindings.CheckProxies(registered, now)),
                 .. Worst(MeshFindings.CheckCalls(traffic).Concat(MeshFindings.FindMissingRoutes(traffic, now))),
                 .. MeshFindings.CheckIdleMesh(registered, traffic, now),

@@ -7,6 +7,7 @@ using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Extensions;
 using Praetor.Model.Proxies;
+using Praetor.Xds.Validation;
 
 namespace Praetor.Migration.Findings;
 
@@ -52,7 +53,10 @@ internal static class ConfigEntryFindings
         var findings = CheckExtensions(Areas.ConfigEntries, subject, ListExtensions(entry)).ToList();
         var kind = ConfigEntryKinds.Get(entry.Kind);
         // Skip the validation if an extension has a finding, because it would report the same error again.
-        if (findings.Count == 0 && kind.Validate(kind.Normalize(entry)) is { } fault)
+        if (
+            findings.Count == 0
+            && (kind.Validate(kind.Normalize(entry)) ?? EntryValidation.Validate(entry)) is { } fault
+        )
         {
             findings.Add(Rejected(subject, fault));
         }
@@ -74,7 +78,8 @@ internal static class ConfigEntryFindings
             );
         }
 
-        findings.AddRange(CheckHeaders(subject, entry));
+        // An invalid operator is not sent as plain text, and has a finding already.
+        findings.AddRange(EntryValidation.Validate(entry) is null ? CheckHeaders(subject, entry) : []);
         if (entry.Kind == ConfigEntryKinds.IngressGateway)
         {
             findings.AddRange(CheckHosts(subject, entry.As<IngressGateway>()));

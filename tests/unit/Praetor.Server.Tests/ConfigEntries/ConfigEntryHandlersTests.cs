@@ -3,6 +3,7 @@ using Praetor.Foundation.Hcl;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Encoded;
 using Praetor.Model.Json;
 using Praetor.Model.Proxies;
@@ -31,6 +32,31 @@ public sealed class ConfigEntryHandlersTests
 
     private const string CapturedDb =
         """{"ProxyConfig":{"local_connect_timeout_ms":1000,"protocol":"tcp"},"UpstreamConfigs":[{"Upstream":{"ServiceName":{"Name":"*"},"Peer":""},"Config":{"mesh_gateway":{"Mode":"remote"}}}],"MeshGateway":{"Mode":"remote"},"Expose":{},"TransparentProxy":{"OutboundListenerPort":15001,"DialedDirectly":true},"Mode":"transparent","Destination":{},"AccessLogs":{},""";
+
+    [Fact]
+    public async Task Entry_that_cannot_be_rendered_is_rejected_and_a_stored_one_is_a_finding()
+    {
+        string? fault = null;
+        await using var server = await RunningServer.StartAsync(_ => fault);
+        Assert.True(
+            await server.CallAsync(ConfigEntryMethods.Apply, Write("""{"Kind":"service-defaults","Name":"old"}"""))
+        );
+        fault = "Field: wrong";
+
+        var write = await server.Link.CallAsync(
+            ConfigEntryMethods.Apply,
+            Write("""{"Kind":"service-defaults","Name":"new"}"""),
+            TestContext.Current.CancellationToken
+        );
+        var reply = await server.CallAsync(FindingMethods.List, new());
+
+        Assert.Equal("Proxies cannot use service-defaults \"new\": Field: wrong", write.Error?.Text);
+        var finding = Assert.Single(reply.Findings ?? [], it => it.Kind == FindingKinds.InvalidEntry);
+        Assert.Equal(
+            ("Proxies cannot use a part of service-defaults \"old\"", fault),
+            (finding.Problem, finding.Detail)
+        );
+    }
 
     [Fact]
     public async Task Configuration_of_a_proxy_is_resolved_as_Consul_does()

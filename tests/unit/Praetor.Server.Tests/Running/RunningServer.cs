@@ -11,6 +11,7 @@ using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
@@ -121,6 +122,19 @@ internal sealed class RunningServer : IAsyncDisposable
         var server = new RunningServer(Settings, static () => [], changed: it => it with { Meters = meters });
         beforeStart();
         await server.StartAsync();
+        return server;
+    }
+
+    /// <summary>Starts one with a stand-in for the xDS renderer.</summary>
+    public static async Task<RunningServer> StartAsync(Func<ConfigEntry, string?> validateRendering)
+    {
+        var server = new RunningServer(
+            Settings,
+            static () => [],
+            changed: it => it with { ValidateRendering = validateRendering }
+        );
+        await server.StartAsync();
+        await server.AwaitFirstRoundAsync();
         return server;
     }
 

@@ -41,6 +41,20 @@ public sealed class MeshFindingsTests : IDisposable
         (await _consul.CheckAsync()).AssertOnly("would-break", "header \"x-zone\" in http-route \"r\"", "plain text");
     }
 
+    [Theory]
+    [InlineData(""" "Host":"db.example" """, "the header Host")]
+    [InlineData(""" "x-id":"%REQUEST_ID%" """, "is unknown to Envoy")]
+    public async Task Router_that_proxies_cannot_use_would_break(string header, string cause)
+    {
+        _consul.WithEntry(
+            "service-router",
+            "db",
+            $$""" "Routes":[{"Destination":{"RequestHeaders":{"Set":{ {{header}} } } } }] """
+        );
+
+        (await _consul.CheckAsync()).AssertOnly("would-break", "service-router \"db\"", cause);
+    }
+
     [Fact]
     public async Task TLS_version_of_an_API_gateway_would_start_to_apply()
     {
