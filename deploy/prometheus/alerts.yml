@@ -180,6 +180,13 @@ groups:
           summary: "praetor status reports {{ $labels.kind }} in {{ $labels.datacenter }}."
           runbook: docs/howto/runbook.md#a-server-runs-out-of-disk-or-memory
 
+      - alert: PraetorIntentionsFrozen
+        expr: max without (instance, pod) (praetor_findings{kind="intentions-frozen"})
+        for: 1m
+        annotations:
+          summary: "The intentions of a proxy of {{ $labels.service_name }} are frozen, because it rejects its public listener."
+          runbook: docs/howto/runbook.md#the-intentions-of-a-proxy-are-frozen
+
       # The last two rules cover all other kinds, including those that a later version adds.
       - alert: PraetorCriticalFinding
         expr: |
@@ -187,7 +194,7 @@ groups:
             severity="critical",
             kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
             kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route",
-            kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
+            kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota|intentions-frozen"
           })
         for: 2m
         annotations:
@@ -200,7 +207,7 @@ groups:
             severity="warning",
             kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
             kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route",
-            kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota"
+            kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota|intentions-frozen"
           })
         for: 15m
         annotations:

@@ -77,6 +77,7 @@ tests:
       - {series: 'praetor_findings{kind="backup",severity="warning"}', values: 1+0x15}
       - {series: 'praetor_findings{kind="proxy-certificate",severity="critical"}', values: 1+0x15}
       - {series: 'praetor_findings{kind="disk",severity="critical"}', values: 1+0x15}
+      - {series: 'praetor_findings{kind="intentions-frozen",severity="critical"}', values: 1+0x15}
       - {series: 'praetor_findings{kind="new",severity="critical"}', values: 1+0x15}
       - {series: 'praetor_findings{kind="new",severity="warning"}', values: 1+0x15}
       - {series: 'consul_mesh_active_root_ca_expiry{job="praetor"}', values: 2500000+0x15}
@@ -92,6 +93,7 @@ tests:
           - {labels: '{alertname="PraetorBackupsFail",severity="warning"}', value: 1}
           - {labels: '{alertname="PraetorCertificateProblem",severity="critical"}', value: 1}
           - {labels: '{alertname="PraetorResourcesLow",severity="critical"}', value: 1}
+          - {labels: '{alertname="PraetorIntentionsFrozen",severity="critical"}', value: 1}
           - {labels: '{alertname="PraetorCriticalFinding",severity="critical"}', value: 1}
           - {labels: '{alertname="PraetorWarningFinding",severity="warning"}', value: 1}
           - {labels: '{alertname="PraetorRootCertificateExpires",severity="warning"}', value: 1}
