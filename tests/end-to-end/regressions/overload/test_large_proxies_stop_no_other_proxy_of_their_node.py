@@ -2,9 +2,11 @@
 node still follow their entries.
 """
 
+import json
+
 from harness.agents import Agent
 from harness.mesh import GRPC_PORT, write_config_entry
-from harness.xds import Envoy
+from harness.xds import URLS, Envoy
 
 
 def test_large_proxies_stop_no_other_proxy_of_their_node():
@@ -28,9 +30,8 @@ def test_large_proxies_stop_no_other_proxy_of_their_node():
     envoy = Envoy(agent, "good", node="far")
     envoy.wait_until(lambda: "tcp_proxy" in envoy.list_filters("public_listener"), "the proxy is served")
 
-    write_config_entry(
-        agent, "service-defaults", "web", UpstreamConfig={"Defaults": {"EnvoyClusterJSON": "x" * 400_000}}
-    )
+    cluster = json.dumps({"@type": URLS["clusters"], "name": "x" * 400_000})
+    write_config_entry(agent, "service-defaults", "web", UpstreamConfig={"Defaults": {"EnvoyClusterJSON": cluster}})
     for number in range(3):
         register(f"large{number}", "web", 8)
     assert agent.get("/v1/catalog/node-services/far?merge-central-config").status == 500, (

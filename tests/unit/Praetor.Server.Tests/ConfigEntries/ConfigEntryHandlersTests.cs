@@ -43,10 +43,9 @@ public sealed class ConfigEntryHandlersTests
         );
         fault = "Field: wrong";
 
-        var write = await server.Link.CallAsync(
+        var write = await server.TryAsync(
             ConfigEntryMethods.Apply,
-            Write("""{"Kind":"service-defaults","Name":"new"}"""),
-            TestContext.Current.CancellationToken
+            Write("""{"Kind":"service-defaults","Name":"new"}""")
         );
         var reply = await server.CallAsync(FindingMethods.List, new());
 

@@ -10,7 +10,8 @@ public sealed class AclFindingsTests : IDisposable
     private const string NoProxy = """{"Mode":"","MeshGateway":{},"Expose":{}}""";
     private const string WritesEdge = """service "edge" { policy = "write" }""";
     private const string WebIdentity = """ "ServiceIdentities":[{"ServiceName":"web"}] """;
-    private const string Hatch = $$""" "Config":{"envoy_local_cluster_json":"{{PreparedConsul.Secret}}"} """;
+    private const string Hatch =
+        $$""" "Config":{"envoy_local_cluster_json":"{\"@type\":\"type.googleapis.com/envoy.config.cluster.v3.Cluster\",\"name\":\"{{PreparedConsul.Secret}}\"}"} """;
 
     private const string Wasm = """
         "EnvoyExtensions":[{"Name":"builtin/wasm","Required":false,"ConsulVersion":"","EnvoyVersion":"","Arguments":{"Protocol":"http","ListenerType":"inbound",

@@ -1,7 +1,6 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
-using Praetor.Xds.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Xunit;
