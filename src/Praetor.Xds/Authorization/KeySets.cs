@@ -7,7 +7,7 @@ namespace Praetor.Xds.Authorization;
 internal static class KeySets
 {
     /// <summary>Whether the set has a key. <c>{}</c> counts as an empty set.</summary>
-    /// <exception cref="RenderException">The text is not a key set, or none of its keys has a type that Envoy knows.</exception>
+    /// <exception cref="RenderException">The text is not a key set, or Envoy can use none of its keys.</exception>
     public static bool HasKeys(string text)
     {
         using var document = ParseJson(text);
@@ -25,7 +25,7 @@ internal static class KeySets
         var usable = keys.EnumerateArray().Count(IsUsable);
         return usable > 0 || keys.GetArrayLength() == 0
             ? usable > 0
-            : throw new RenderException("JWKS has no key of the type RSA, EC, OKP or oct");
+            : throw new RenderException("JWKS has no complete key of the type RSA, EC, OKP or oct");
     }
 
     private static JsonDocument ParseJson(string text)
@@ -41,21 +41,19 @@ internal static class KeySets
         }
     }
 
-    /// <summary>A key of an unknown type is skipped, as the RFC asks. An incomplete key is an error.</summary>
+    /// <summary>An incomplete key and a key of an unknown type are skipped, as the RFC asks.</summary>
     private static bool IsUsable(JsonElement key)
     {
         string[] members = FindMember(key, "kty") switch
         {
-            not { ValueKind: JsonValueKind.String } => ["kty"],
+            not { ValueKind: JsonValueKind.String } => [],
             { } type when type.ValueEquals("RSA") => ["n", "e"],
             { } type when type.ValueEquals("EC") => ["x", "y"],
             { } type when type.ValueEquals("OKP") => ["crv", "x"],
             { } type when type.ValueEquals("oct") => ["k"],
             _ => [],
         };
-        return Array.Find(members, it => FindMember(key, it)?.ValueKind != JsonValueKind.String) is { } missing
-            ? throw new RenderException($"a key in JWKS lacks the member \"{missing}\"")
-            : members.Length > 0;
+        return members.Length > 0 && members.All(it => FindMember(key, it)?.ValueKind == JsonValueKind.String);
     }
 
     private static JsonElement? FindMember(JsonElement value, string name) =>

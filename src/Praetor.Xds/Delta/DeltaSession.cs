@@ -1,5 +1,6 @@
 using System.Globalization;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Delta;
 
@@ -45,9 +46,9 @@ internal sealed class DeltaSession
     /// While the proxy rejects its public listener, the last listener that it has accepted and the rendered listener. Null
     /// otherwise, and if no accepted listener is known.
     /// </summary>
-    public (XdsResource Accepted, XdsResource Rejected)? FallbackSource =>
+    public FallbackSource? FallbackSource =>
         _public is { Rejection: not null, Accepted: { } accepted } && _resources?.PublicListener is { } rendered
-            ? (accepted, rendered)
+            ? new(accepted, rendered, _public.HasRejectedFallback)
             : null;
 
     private bool IsRejecting =>
@@ -202,20 +203,23 @@ internal sealed class DeltaSession
         return due is null ? null : BuildResponse(ResourceType.Listener, due);
     }
 
-    private static IReadOnlyDictionary<string, XdsResource> Replace(
+    /// <summary>
+    /// The public listener comes first, because Envoy shortens a long error, which must still name it. A fallback on another
+    /// address stays open while the rendered listener is tried again.
+    /// </summary>
+    private IReadOnlyDictionary<string, XdsResource> Replace(
         IReadOnlyDictionary<string, XdsResource> listeners,
         XdsResource rendered,
         XdsResource chosen
     ) =>
-        ReferenceEquals(chosen, rendered)
+        _public is { Rejection: not null, Fallback: { } fallback }
             ? listeners
-            : new Dictionary<string, XdsResource>(
-                listeners.Where(it => it.Key != rendered.Name),
-                StringComparer.Ordinal
-            )
-            {
-                [chosen.Name] = chosen,
-            };
+                .Values.Where(it => it.Name != rendered.Name)
+                .Prepend(fallback)
+                .Prepend(chosen)
+                .DistinctBy(static it => it.Name, StringComparer.Ordinal)
+                .ToDictionary(static it => it.Name, StringComparer.Ordinal)
+            : listeners;
 
     /// <summary>
     /// A proxy's first listeners are sent together, because Envoy reports that it is ready after that response. A listener must

@@ -27,6 +27,9 @@ internal sealed class PublicListenerState
     /// <summary>Why the proxy has rejected the rendered listener; null if it has not.</summary>
     public string? Rejection { get; private set; }
 
+    /// <summary>Whether the proxy has rejected any fallback since it last accepted the rendered listener.</summary>
+    public bool HasRejectedFallback { get; private set; }
+
     /// <summary>The listener to send while the rendered listener is rejected; null if there is none.</summary>
     public XdsResource? Fallback { get; set; }
 
@@ -55,7 +58,7 @@ internal sealed class PublicListenerState
     {
         Accepted = rendered;
         Rejection = null;
-        _isFallbackRejected = false;
+        _isFallbackRejected = HasRejectedFallback = false;
     }
 
     /// <summary>Records the proxy's reply to a response with listeners.</summary>
@@ -73,6 +76,7 @@ internal sealed class PublicListenerState
         if (isFallback)
         {
             _isFallbackRejected = reason is not null;
+            HasRejectedFallback |= _isFallbackRejected;
             Accepted = reason is null ? listener : Accepted;
         }
         else if (reason is null)

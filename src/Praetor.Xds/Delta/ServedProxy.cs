@@ -163,20 +163,15 @@ internal sealed class ServedProxy : IDisposable
     /// the rejected filter.
     /// </summary>
     /// <param name="source">See <see cref="DeltaSession.FallbackSource"/>.</param>
-    public XdsResource? ReadFallback((XdsResource Accepted, XdsResource Rejected)? source)
+    public XdsResource? ReadFallback(FallbackSource? source)
     {
-        if (
-            IsBuiltIn
-            || source is not var (accepted, rejected)
-            || _registration is not { } proxy
-            || _reader is not { } reader
-        )
+        if (IsBuiltIn || source is null || _registration is not { } proxy || _reader is not { } reader)
         {
             ReleaseFallback();
             return null;
         }
 
-        var key = new FallbackListener(proxy, accepted, rejected);
+        var key = new FallbackListener(proxy, source);
         if (_fallback?.Key != key)
         {
             ReleaseFallback();

@@ -105,8 +105,7 @@ internal static class ExtensionPass
     /// Gateways also inherit the extensions of <c>proxy-defaults</c>, but only the Lua extension can target a gateway.
     /// </summary>
     private static bool Concerns(DecodedExtension decoded, string kind, Version? envoy) =>
-        kind
-            == (decoded.Arguments is LuaArguments { ProxyType: not "" and var type } ? type : ServiceKinds.ConnectProxy)
+        kind == decoded.ProxyKind
         && VersionConstraints.Hold(decoded.Extension.ConsulVersion, Version.Parse(Release.ConsulVersion))
         && (envoy is null || VersionConstraints.Hold(decoded.Extension.EnvoyVersion, envoy));
 
@@ -157,7 +156,12 @@ internal static class ExtensionPass
     /// The fault is null if the extension is valid, and the arguments are null if they cannot be decoded. A Consul server or
     /// a registration can supply an extension that Praetor rejects in a config entry.
     /// </summary>
-    private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string? Fault);
+    private sealed record DecodedExtension(
+        EnvoyExtension Extension,
+        IExtensionArguments? Arguments,
+        string? Fault,
+        string ProxyKind
+    );
 
     /// <summary>
     /// This is a separate node, so that a megabyte of arguments is not decoded again for each change of an intention.
@@ -176,7 +180,17 @@ internal static class ExtensionPass
         {
             var arguments = EnvoyExtensionRules.ParseArguments(extension, out var fault);
             fault ??= InvalidExtensions.Validate(context, arguments, budget);
-            return new DecodedExtension(extension, arguments, fault is null ? null : NodeState.Shorten(fault));
+            var named = arguments switch
+            {
+                LuaArguments lua => lua.ProxyType,
+                null when extension.Name == EnvoyExtensionRules.Lua => new FreeSettings(
+                    extension.Arguments,
+                    context
+                ).Text("ProxyType"),
+                _ => "",
+            };
+            var kind = named == ServiceKinds.ApiGateway ? named : ServiceKinds.ConnectProxy;
+            return new DecodedExtension(extension, arguments, fault is null ? null : NodeState.Shorten(fault), kind);
         }
     }
 }

@@ -80,7 +80,10 @@ internal static class InvalidExtensions
         var direction = new FreeSettings(extension.Arguments, context).Text(
             extension.Name == EnvoyExtensionRules.Lua ? "Listener" : "ListenerType"
         );
-        change.Apply(direction == TrafficKey.Outbound.Direction ? direction : TrafficKey.Inbound.Direction);
+        direction = direction == TrafficKey.Outbound.Direction ? direction : TrafficKey.Inbound.Direction;
+        change.Apply(it =>
+            draft.Proxy.Service.Kind == ServiceKinds.ApiGateway || it.TrafficKey?.Direction == direction
+        );
     }
 
     private static IExtensionArguments? FitToSample(IExtensionArguments? arguments) =>

@@ -52,7 +52,7 @@ internal static class ApiRule
         var action = steps switch
         {
             [] => throw new RenderException("it has no service"),
-            [var step] => ChainRoutes.BuildAction(step.Chain, step.Node, budget),
+            [var step] => ChainRoutes.BuildAction(step.Chain, step.Node),
             _ => BuildSplit(steps, budget),
         };
         return BuildRoute(action, rule, own);

@@ -48,7 +48,7 @@ internal static class ChainRoutes
                 var destination = step.Definition?.Destination ?? ServiceRouteDestination.Empty;
                 var route = context.Attempt(
                     $"{name} responds with status 500",
-                    () => BuildRoute(match, BuildAction(chain, chain.GetNode(step.NextNode), budget), destination)
+                    () => BuildRoute(match, BuildAction(chain, chain.GetNode(step.NextNode)), destination)
                 );
                 routes.Add(route ?? BuildFailure(match));
                 budget.Spend(routes[^1].CalculateSize());
@@ -184,13 +184,12 @@ internal static class ChainRoutes
         };
 
     /// <summary>Sends requests to a splitter or a resolver.</summary>
-    public static RouteAction BuildAction(DiscoveryChain chain, ChainNode node, RenderBudget budget)
+    public static RouteAction BuildAction(DiscoveryChain chain, ChainNode node)
     {
         RouteAction action = node.Splits is { Count: > 0 }
             ? new() { WeightedClusters = BuildSplits([.. ListShares(chain, node)]) }
             : new() { Cluster = chain.GetCluster(node) };
         action.HashPolicy.Add(BuildHashPolicies(node.LoadBalancer));
-        budget.Charge(action.CalculateSize());
         return action;
     }
 
@@ -317,7 +316,7 @@ internal static class ChainRoutes
                 Header = new HeaderValue
                 {
                     Key = it.Key,
-                    Value = EnvoyFormats.Confined(FormatOperators.Checked(it.Value)),
+                    Value = FormatOperators.Checked(EnvoyFormats.Confined(it.Value)),
                 },
                 Append = appends,
             })

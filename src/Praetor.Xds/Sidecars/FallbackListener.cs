@@ -1,4 +1,5 @@
 using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Google.Protobuf.Collections;
@@ -18,10 +19,8 @@ namespace Praetor.Xds.Sidecars;
 /// has no value if the result equals the listener that the proxy rejects.
 /// </summary>
 /// <param name="Proxy">The sidecar.</param>
-/// <param name="Accepted">The last public listener that the proxy has accepted.</param>
-/// <param name="Rejected">The rendered public listener.</param>
-internal sealed record FallbackListener(ProxyRegistration Proxy, XdsResource Accepted, XdsResource Rejected)
-    : Derived<XdsResource>
+/// <param name="Source">The listeners that the proxy has accepted and rejected.</param>
+internal sealed record FallbackListener(ProxyRegistration Proxy, FallbackSource Source) : Derived<XdsResource>
 {
     public override string Subject => $"the last accepted listener of {GoQuote.Quote(Proxy.Service.ID)}";
 
@@ -38,11 +37,14 @@ internal sealed record FallbackListener(ProxyRegistration Proxy, XdsResource Acc
 
         // If only the intentions and the certificate differ, the likely cause is a JWT provider, such as a missing key file.
         // The accepted providers then stay, and the intentions deny the requests that need any other provider.
-        return ((bool[])[false, true])
+        return ((bool[])[Source.KeepsProviders, true])
             .Select(keepsProviders =>
-                Accepted.Changed<Listener>(it => Update(context, it, (identity, peers), keepsProviders), context.Budget)
+                Source.Accepted.Changed<Listener>(
+                    it => Update(context, it, (identity, peers), keepsProviders),
+                    context.Budget
+                )
             )
-            .FirstOrDefault(it => it.Version != Rejected.Version);
+            .FirstOrDefault(it => it.Version != Source.Rejected.Version);
     }
 
     private void Update(
@@ -84,7 +86,7 @@ internal sealed record FallbackListener(ProxyRegistration Proxy, XdsResource Acc
 
                 foreach (var filters in ListenerStyle.ListFilterLists(manager))
                 {
-                    Replace(filters, keepsProviders ? [intentions[^1]] : intentions, keepsProviders);
+                    Replace(filters, intentions, keepsProviders);
                 }
 
                 filter.TypedConfig = Basics.Pack(manager);
@@ -110,14 +112,28 @@ internal sealed record FallbackListener(ProxyRegistration Proxy, XdsResource Acc
     {
         var at = filters.TakeWhile(static it => it.Name != RbacRules.HttpFilterName).Count();
         filters.RemoveAt(at);
-        if (!keepsProviders && at > 0 && filters[at - 1].Name == JwtProviders.FilterName)
+        HttpFilter? accepted = null;
+        if (at > 0 && filters[at - 1].Name == JwtProviders.FilterName)
         {
-            filters.RemoveAt(--at);
+            accepted = filters[--at];
+            filters.RemoveAt(at);
         }
 
-        foreach (var filter in intentions.Reverse())
+        filters.Insert(at, intentions[^1]);
+        if (intentions is [var current, _] && (keepsProviders ? KeepUsable(accepted, current) : current) is { } jwt)
         {
-            filters.Insert(at, filter);
+            filters.Insert(at, jwt);
         }
+    }
+
+    /// <summary>Returns the accepted JWT filter without the providers that have been revoked since, or null if none is left.</summary>
+    private static HttpFilter? KeepUsable(HttpFilter? accepted, HttpFilter current)
+    {
+        var usable = current.TypedConfig.Unpack<JwtAuthentication>().Providers;
+        var kept = (accepted?.TypedConfig.Unpack<JwtAuthentication>().Providers ?? [])
+            .Where(it => usable.ContainsKey(it.Key))
+            .Select(static it => (it.Key, it.Value))
+            .ToList();
+        return kept.Count > 0 ? JwtProviders.BuildFilter(kept) : null;
     }
 }

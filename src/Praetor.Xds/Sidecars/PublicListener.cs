@@ -120,7 +120,7 @@ internal sealed class PublicListener(
             chain.Filters.Add(style.Tcp(context, Name, Inbound.LocalCluster));
         }
 
-        var port = _settings.Number("bind_port") is > 0 and var bound ? bound : proxy.Service.Port;
+        var port = _settings.Number("bind_port", ushort.MaxValue) is > 0 and var bound ? bound : proxy.Service.Port;
         var address =
             port == 0 && proxy.Service.SocketPath.Length > 0
                 ? Basics.CreatePipe(proxy.Service.SocketPath)

@@ -28,6 +28,9 @@ internal sealed class SimulatedSidecar
     /// <summary>The resources that the proxy has accepted.</summary>
     public Dictionary<(ResourceType Type, string Name), VersionedResource> Held { get; } = [];
 
+    /// <summary>The names that the agent has told the proxy to remove.</summary>
+    public List<string> Removed { get; } = [];
+
     /// <summary>Whether the proxy leaves responses with clusters unacknowledged, as Envoy does while they warm.</summary>
     public bool IsWarming { get; set; }
 
@@ -67,8 +70,8 @@ internal sealed class SimulatedSidecar
         {
             Session.Offer(resources, state.IsPartial);
             Session.OfferFallback(
-                Session.FallbackSource is var (accepted, rejected)
-                    ? (XdsResource?)_agent.Render(new FallbackListener(proxy, accepted, rejected), servers).Value
+                Session.FallbackSource is { } source
+                    ? (XdsResource?)_agent.Render(new FallbackListener(proxy, source), servers).Value
                     : null
             );
             if (Session.Next() is not { } response)
@@ -92,6 +95,7 @@ internal sealed class SimulatedSidecar
                 type == ResourceType.Listener && (RejectsAll || ToText(it).Contains(Marker, StringComparison.Ordinal))
             )
             .ToList();
+        Removed.AddRange(response.Removed);
         response.Removed.ToList().ForEach(name => Held.Remove((type, name)));
         response.Resources.Except(rejected).ToList().ForEach(it => Held[(type, it.Name)] = it);
         if (type == ResourceType.Cluster && IsWarming)

@@ -89,6 +89,35 @@ public sealed class PublicListenerTests
         Assert.Contains("/first.json", _proxy.PublicListener, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the revoked keys stayed, and their tokens were no longer checked for the issuer.</summary>
+    [Fact]
+    public void Fallback_drops_an_accepted_provider_whose_keys_have_been_revoked()
+    {
+        const string Rejected = $"{{'Filename':'/{Marker}.json'}}";
+        _proxy.Update(Http, ServeProviders("one", "{'Filename':'/first.json'}"));
+        _proxy.Update(Http, ServeProviders("one", "{'Filename':'/first.json'}", Rejected));
+
+        _proxy.Update(Http, ServeProviders("two", "{'JWKS':'e30='}", Rejected));
+
+        AssertCurrent("two");
+        Assert.DoesNotContain("/first.json", _proxy.PublicListener, StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: the second change made the fallback take the rejected key file, which froze the intentions.</summary>
+    [Fact]
+    public void Fallback_keeps_the_accepted_providers_after_a_second_change()
+    {
+        _proxy.Update(Http, Serve("one", keyFile: "/first.json"));
+
+        _proxy.Update(
+            "'Config':{'protocol':'http','local_request_timeout_ms':7000}",
+            Serve("two", keyFile: $"/{Marker}.json")
+        );
+
+        AssertCurrent("two");
+        Assert.False(_proxy.Session.IsFrozen);
+    }
+
     [Fact]
     public void Fallback_has_the_current_providers_if_the_proxy_rejects_something_else()
     {
@@ -121,6 +150,23 @@ public sealed class PublicListenerTests
         _proxy.Update($"'Config':{{'protocol':'http','bind_port':1}},{MarkedLog}", Serve("one"));
 
         Assert.Contains((ResourceType.Listener, "public_listener:0.0.0.0:21000"), _proxy.Held.Keys);
+    }
+
+    /// <summary>Bug: each change of an upstream closed the working port for a moment.</summary>
+    [Fact]
+    public void Old_port_stays_open_while_the_listener_on_the_new_port_is_tried_again()
+    {
+        const string Moved = $"'Config':{{'protocol':'http','bind_port':1}},{MarkedLog}";
+        _proxy.Update(Http, Serve("one"));
+        _proxy.Update(Moved, Serve("one"));
+        _proxy.Removed.Clear();
+
+        _proxy.Update($"{Moved},{FormatUpstream("a")}", Serve("two"));
+        Assert.DoesNotContain("public_listener:0.0.0.0:21000", _proxy.Removed);
+        AssertCurrent("two");
+
+        _proxy.Update($"'Config':{{'protocol':'http','bind_port':1}},{FormatUpstream("a")}", Serve("two"));
+        Assert.Contains("public_listener:0.0.0.0:21000", _proxy.Removed);
     }
 
     [Fact]
@@ -163,15 +209,22 @@ public sealed class PublicListenerTests
     private static string FormatUpstream(string name) =>
         $"'Upstreams':[{{'DestinationName':'{name}','LocalBindPort':1}}]";
 
+    private static GivenNodes Serve(string step, string? keyFile = null) =>
+        ServeProviders(step, keyFile is null ? [] : [$"{{'Filename':'{keyFile}'}}"]);
+
     /// <summary>The intention's source and the leaf certificate are named after the step.</summary>
-    private static GivenNodes Serve(string step, string? keyFile = null)
+    private static GivenNodes ServeProviders(string step, params string[] localKeys)
     {
-        var jwt = keyFile is null ? null : Json<JwtRequirement>("{'Providers':[{'Name':'p'}]}");
-        var provider = Entry<JwtProvider>(
-            ConfigEntryKinds.JwtProvider,
-            $"{{'Name':'p','JSONWebKeySet':{{'Local':{{'Filename':'{keyFile}'}}}}}}"
+        var names = string.Join(',', localKeys.Select((_, index) => $"{{'Name':'p{index}'}}"));
+        var jwt = localKeys is [] ? null : Json<JwtRequirement>($"{{'Providers':[{names}]}}");
+        var providers = localKeys.Select(
+            (keys, index) =>
+                Entry<JwtProvider>(
+                    ConfigEntryKinds.JwtProvider,
+                    $"{{'Name':'p{index}','JSONWebKeySet':{{'Local':{keys}}}}}"
+                )
         );
-        return new([provider])
+        return new([.. providers])
         {
             Peers = it =>
                 it switch

@@ -217,6 +217,27 @@ public sealed class ExtensionPassTests
         Assert.Equal(changes, !plain.IsSameAs(Assert.IsType<ResourceSet>(state.Value)));
     }
 
+    /// <summary>Bug: the denial selected listeners by their direction, which a gateway's listeners do not have.</summary>
+    [Fact]
+    public void A_faulty_required_script_of_an_API_gateway_denies_on_all_listeners()
+    {
+        const string Script =
+            "{'Name':'builtin/lua','Required':true,'Arguments':{'ProxyType':'api-gateway','Listener':'inbound'}}";
+        var proxy = new ProxyRegistration(
+            Json<NodeService>($"{{'Kind':'api-gateway','Proxy':{{'EnvoyExtensions':[{Script}]}}}}")
+        );
+        var plain = With().Resources;
+
+        var state = new GivenNodes([]).ResolveState(
+            new Rendering<ResourceSet>(context => ExtensionPass.Apply(context, proxy, envoy: null, plain))
+        );
+
+        Assert.All(
+            Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener],
+            it => Assert.NotEqual(plain[ResourceType.Listener][it.Key].Version, it.Value.Version)
+        );
+    }
+
     [Fact]
     public void A_plugin_for_TCP_is_a_network_filter()
     {

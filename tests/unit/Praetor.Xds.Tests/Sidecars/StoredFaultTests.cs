@@ -81,6 +81,7 @@ public sealed class StoredFaultTests
     [Theory]
     [InlineData("'AccessLogs':{'Enabled':true,'TextFormat':'%STATUS%'}")]
     [InlineData("'Config':{'envoy_local_cluster_json':'{'}")]
+    [InlineData("'Config':{'bind_port':70000}")]
     public void Invalid_setting_that_authorizes_nothing_counts_as_unset(string fields)
     {
         var proxy = new RenderedSidecar(fields);
@@ -98,10 +99,12 @@ public sealed class StoredFaultTests
         Assert.Equal(["a:127.0.0.1:1", "b:127.0.0.1:2"], proxy.Resources[ResourceType.Listener].Keys);
     }
 
-    [Fact]
-    public void Routes_that_are_too_large_together_return_500()
+    [Theory]
+    [InlineData(60, false)]
+    [InlineData(100, true)]
+    public void Routes_that_are_too_large_together_return_500(int count, bool isTooLarge)
     {
-        var routes = string.Join(',', Enumerable.Repeat("{}", 100));
+        var routes = string.Join(',', Enumerable.Repeat("{}", count));
         var proxy = new RenderedSidecar(
             Http,
             AllHttp,
@@ -112,6 +115,6 @@ public sealed class StoredFaultTests
             )
         );
 
-        Assert.Equal(500u, Assert.Single(proxy.ParseRoutes("a")).DirectResponse.Status);
+        Assert.Equal(isTooLarge, proxy.ParseRoutes("a") is [{ DirectResponse.Status: 500 }]);
     }
 }

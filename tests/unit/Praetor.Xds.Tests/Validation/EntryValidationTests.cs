@@ -32,6 +32,7 @@ public sealed class EntryValidationTests
         "'Routes':[{'Destination':{'RequestHeaders':{'Set':{'h':'%ENVIRONMENT(A)%'}}}}]",
         null
     )]
+    [InlineData("service-router", "'Routes':[{'Destination':{'ResponseHeaders':{'Set':{'h':'/a%20b%2F%'}}}}]", null)]
     [InlineData(
         "service-splitter",
         "'Splits':[{'Weight':100,'ResponseHeaders':" + Typo + "}]",
@@ -129,8 +130,9 @@ public sealed class EntryValidationTests
     [InlineData("{'keys':[{'kty':'new'},{'kty':'RSA','n':'AQAB','e':'AQAB'}]}", null)]
     [InlineData("{'kty':'RSA','n':'AQAB','e':'AQAB'}", "JWKS is not a key set")]
     [InlineData("-----BEGIN PUBLIC KEY-----", "JWKS is not a key set")]
-    [InlineData("{'keys':[{'kty':'RSA','n':'AQAB'}]}", "a key in JWKS lacks the member \"e\"")]
-    [InlineData("{'keys':[{'kty':'rsa'}]}", "JWKS has no key")]
+    [InlineData("{'keys':[{'kty':'RSA','n':'AQAB'}]}", "JWKS has no complete key")]
+    [InlineData("{'keys':[{'kty':'RSA','x5c':[]},{'kty':'RSA','n':'AQAB','e':'AQAB'}]}", null)]
+    [InlineData("{'keys':[{'kty':'rsa'}]}", "JWKS has no complete key")]
     public void Inline_keys_must_be_a_key_set(string keys, string? error)
     {
         var encoded = Convert.ToBase64String(Encoding.UTF8.GetBytes(keys.Replace('\'', '"')));
