@@ -1,6 +1,6 @@
 using System.Buffers;
 using Microsoft.AspNetCore.Http;
-using Praetor.Proxy.Streams;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.ExternalAuthorization;
 

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Praetor.Proxy.Routes;
 using Praetor.Proxy.Streams;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Http;
 

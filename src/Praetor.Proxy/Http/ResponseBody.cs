@@ -1,4 +1,4 @@
-using Praetor.Proxy.Streams;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Http;
 

@@ -1,7 +1,7 @@
-namespace Praetor.Proxy.Streams;
+namespace Praetor.Sockets;
 
 /// <summary>The base of the stream wrappers. It supports only asynchronous I/O, and cannot seek.</summary>
-internal abstract class AsyncStream : Stream
+public abstract class AsyncStream : Stream
 {
     public override bool CanRead => true;
 
