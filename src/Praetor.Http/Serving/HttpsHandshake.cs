@@ -9,6 +9,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
+using Praetor.Sockets;
 
 namespace Praetor.Http.Serving;
 
@@ -168,11 +169,11 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
     {
         try
         {
-            await tls.ShutdownAsync().WaitAsync(CloseTimeout);
+            await TlsStream.EndSendingUnsharedAsync(tls).WaitAsync(CloseTimeout);
         }
         catch (Exception ended) when (ended is IOException or InvalidOperationException or TimeoutException)
         {
-            // The connection is broken or stalled, so the client cannot receive the alert.
+            // The connection is broken or stalled, or a handler has abandoned a read. It closes without the alert.
         }
     }
 }

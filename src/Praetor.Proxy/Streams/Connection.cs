@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Praetor.Foundation.Network;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Streams;
 
@@ -41,7 +42,7 @@ internal sealed class Connection : IDisposable
     /// <summary>Wraps the stream in TLS. The caller performs the handshake.</summary>
     public SslStream StartTls()
     {
-        var secured = new SslStream(_plain);
+        var secured = new TlsStream(_plain);
         Stream = secured;
         return secured;
     }
@@ -56,9 +57,9 @@ internal sealed class Connection : IDisposable
     /// <summary>Half-closes the connection. Reading is still possible.</summary>
     public async Task EndSendingAsync()
     {
-        if (Stream is SslStream secured)
+        if (Stream is TlsStream secured)
         {
-            await secured.ShutdownAsync();
+            await secured.EndSendingAsync();
         }
 
         Socket.Shutdown(SocketShutdown.Send);

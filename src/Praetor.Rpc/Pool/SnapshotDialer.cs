@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Praetor.Model.Membership;
 using Praetor.Rpc.Port;
 using Praetor.ServerCalls.Snapshots;
+using Praetor.Sockets;
 
 namespace Praetor.Rpc.Pool;
 
@@ -20,7 +21,7 @@ public sealed class SnapshotDialer(ServerDialer dialer) : ISnapshotDialer
         switch (stream)
         {
             case SslStream tls:
-                await tls.ShutdownAsync();
+                await TlsStream.EndSendingUnsharedAsync(tls);
                 break;
             case NetworkStream plain:
                 EndSending(plain.Socket);
