@@ -113,6 +113,12 @@ internal sealed class WebSocketTunnel(HttpCall call, IExchange exchange, IdleTim
             // If the upstream has failed, the other direction delivers its last bytes and then fails too. If the client
             // has failed, Kestrel aborts the call.
         }
+        catch
+        {
+            // The other direction could wait for ever, and this exception would never be reported.
+            idle.Cancel();
+            throw;
+        }
 
         ValueTask WriteAsync(ReadOnlyMemory<byte> piece)
         {

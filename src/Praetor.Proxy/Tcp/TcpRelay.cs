@@ -70,7 +70,7 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
             upstream.Abort();
         });
         var (client, server) = (new Side(downstream), new Side(upstream));
-        await Task.WhenAll(CopyAsync(server, client, idle), CopyAsync(client, server, idle));
+        await Task.WhenAll(RunDirectionAsync(server, client, idle), RunDirectionAsync(client, server, idle));
         (traffic.BytesReceived, traffic.BytesSent) = (client.BytesRead, server.BytesRead);
 
         // A reset by the client does not count as a failure.
@@ -81,6 +81,22 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
         }
 
         return idle.IsOver ? LocalReply.Idle.Because($"a connection to {description} was idle for too long") : null;
+    }
+
+    private async Task RunDirectionAsync(Side from, Side to, IdleTimeout idle)
+    {
+        try
+        {
+            await CopyAsync(from, to, idle);
+        }
+        catch
+        {
+            // The other direction could wait for ever, and this exception would never be reported.
+            from.Connection.Reset();
+            to.Connection.Reset();
+            idle.Cancel();
+            throw;
+        }
     }
 
     private async Task CopyAsync(Side from, Side to, IdleTimeout idle)
