@@ -41,7 +41,13 @@ internal sealed class AccessRules
             rules.Policies.Values.Select(it =>
                 All([
                     Any(it.Principals.Select(Compile)),
-                    Any(it.Permissions.Select(rule => Compile(rule, denies: !_allowsMatches))),
+                    Any(
+                        _allowsMatches
+                            ? RedundantExclusions
+                                .RemoveFrom(it.Permissions)
+                                .Select(static rule => Compile(rule, denies: false))
+                            : it.Permissions.Select(static rule => Compile(rule, denies: true))
+                    ),
                 ])
             )
         );
