@@ -1,8 +1,6 @@
 using System.Text;
 using Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 using Praetor.Acl.Jwt;
-using Praetor.Foundation.Loops;
-using Praetor.Foundation.Network;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Resources;
 
@@ -29,20 +27,9 @@ internal sealed class JwtVerifier
             ? provider.FromHeaders
             : [new JwtHeader { Name = "authorization", ValuePrefix = "Bearer " }];
         _parameters = hasPlaces ? provider.FromParams : ["access_token"];
-        if (provider.RemoteJwks is { HttpUri: { } source } remote)
+        if (provider.RemoteJwks is { HttpUri: not null } remote)
         {
-            var url =
-                Uri.TryCreate(source.Uri, UriKind.Absolute, out var given) && given.Scheme is "http" or "https"
-                    ? given
-                    : throw new RejectedResourceException("the URI of a JWT provider's keys is neither http nor https");
-            _remoteKeys = new(
-                () => FetchAsync(url, source.Cluster, source.Timeout.TimeoutOr(Timeout.InfiniteTimeSpan)),
-                context.Services.Time,
-                context.Services.Logger
-            )
-            {
-                AgeMax = remote.CacheDuration.Or(TimeSpan.FromMinutes(10)),
-            };
+            _remoteKeys = context.KeySets.GetOrCreate(remote, context);
             return;
         }
 
@@ -168,34 +155,4 @@ internal sealed class JwtVerifier
         _remoteKeys is null
             ? _localKeys?.Exists(key => key.HasSigned(token)) == true
             : await _remoteKeys.SatisfiesAsync(keys => keys.Exists(key => key.HasSigned(token)), cancellationToken);
-
-    /// <summary>
-    /// Fetches the provider's keys. The cluster supplies only the trusted CA certificates. If it has none, the host's
-    /// trust store is used.
-    /// </summary>
-    private async Task<List<VerificationKey>> FetchAsync(Uri url, string cluster, TimeSpan limit)
-    {
-        using var timeout = new ResettableTimeout(limit, _context.Services.Time, CancellationToken.None);
-        try
-        {
-            var source = _context.FindCluster(cluster) ?? throw new IOException($"there is no cluster {cluster}");
-            var response = await _context.Services.Web.SendAsync(
-                new WebCall(url) { CACertificates = source.Dialer.Tls?.CACertificates ?? "" },
-                timeout.Token
-            );
-            return response.IsSuccess
-                ? VerificationKey.ParseKeySet(ForeignJson.Read(response.Body))
-                : throw new IOException($"the status is {response.Status}");
-        }
-        catch (IOException failure)
-        {
-            throw new AuthMethodException($"cannot fetch the keys from {url.Authority}: {failure.Message}");
-        }
-        catch (OperationCanceledException)
-        {
-            throw new AuthMethodException(
-                $"cannot fetch the keys from {url.Authority}: no response within RequestTimeoutMs"
-            );
-        }
-    }
 }

@@ -3,6 +3,7 @@ using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Listener.HttpInspector.V3;
 using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
 using Envoy.Extensions.Filters.Listener.TlsInspector.V3;
+using Praetor.Proxy.Authorization;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Tls;
@@ -21,6 +22,7 @@ internal sealed class ListenerTable
 
     private readonly List<FilterChainTable> _chains;
     private readonly FilterChainTable? _default;
+    private readonly RemoteKeySets _keySets;
     private readonly Dictionary<string, OwnIdentity> _identitiesByServerName = [];
     private readonly bool _inspectsTls;
 
@@ -40,6 +42,8 @@ internal sealed class ListenerTable
 
         RestoresDestination = filters.Exists(static it => it is OriginalDst);
         _inspectsTls = filters.Exists(static it => it is TlsInspector);
+        _keySets = new RemoteKeySets(previous?._keySets);
+        context = context with { KeySets = _keySets };
         _chains = [.. listener.FilterChains.Select(it => new FilterChainTable(it, context, previous))];
         _default = listener.DefaultFilterChain is { } other ? new FilterChainTable(other, context, previous) : null;
         IsInbound = listener.TrafficDirection == Envoy.Config.Core.V3.TrafficDirection.Inbound;

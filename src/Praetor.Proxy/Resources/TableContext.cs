@@ -1,3 +1,4 @@
+using Praetor.Proxy.Authorization;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Tls;
@@ -11,4 +12,8 @@ internal sealed record TableContext(
     ProxyLog Log,
     TlsMaterials Tls,
     Func<string, UpstreamCluster?> FindCluster
-);
+)
+{
+    /// <summary>The JWT keys of the listener that is being compiled.</summary>
+    public RemoteKeySets KeySets { get; init; } = new(previous: null);
+}

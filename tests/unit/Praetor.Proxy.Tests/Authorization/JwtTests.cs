@@ -123,6 +123,32 @@ public sealed class JwtTests : IDisposable
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", FormatHeader(CreateToken(token))));
     }
 
+    /// <summary>Bug: each change of the intentions discarded the keys, although the key server might be down.</summary>
+    [Theory]
+    [InlineData("keys", 200)]
+    [InlineData("other-keys", 403)]
+    public async Task New_listener_keeps_the_cached_keys_only_of_an_unchanged_provider(string path, int expected)
+    {
+        await using var proxy = await TestProxy.StartAsync(WithKeysAt("keys"));
+        proxy.Web.Respond = _ => new WebReply(200, KeySet);
+        var client = await proxy.ConnectAsAsync("api");
+        var header = FormatHeader(CreateToken("valid"));
+        Assert.Equal(200, await client.GetAsync("/", header));
+
+        proxy.Web.Respond = _ => new WebReply(500, KeySet);
+        Assert.Empty(proxy.Apply(WithKeysAt("keys")));
+        Assert.Empty(proxy.Apply(WithKeysAt(path)));
+
+        Assert.Equal(expected, await (await proxy.ConnectAsAsync("api")).GetAsync("/", header));
+
+        ProxyConfig WithKeysAt(string name) =>
+            Sidecar()
+                .With(
+                    "okta",
+                    $"'localJwks':null,'remoteJwks':{{'httpUri':{{'uri':'http://a/{name}','cluster':'local_app'}}}}"
+                );
+    }
+
     [Theory]
     [InlineData("valid", true)]
     [InlineData("missing", false)]
