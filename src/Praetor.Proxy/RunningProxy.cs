@@ -45,7 +45,7 @@ internal sealed class RunningProxy : IDisposable
         (_source, _services, _log) = (source, services, new ProxyLog(source.Id, services.Logger, services.Time));
         (Tables, Connections) = (new ProxyTables(services, _log), new AcceptedConnections(descriptors, _log));
         var reports = new TrafficReports(source.Service, source.Calls, services, _log);
-        _client = new UpstreamClient(services.Time);
+        _client = new UpstreamClient(_log, services.Time);
         _requests = new RequestHandler(Tables, reports, _client, services.Time) { Spans = spans };
         _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);
         source.Calls?.ListenError = FindListenError;

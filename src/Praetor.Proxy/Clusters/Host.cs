@@ -21,7 +21,7 @@ internal sealed class Host(UpstreamCluster cluster, EndPoint address)
     public string Name { get; } = address is DnsEndPoint named ? $"{named.Host}:{named.Port}" : $"{address}";
 
     /// <summary>
-    /// A unique URL origin, by which the HTTP/2 client pools this host's connections. A connection that was verified
+    /// A unique URL origin, by which .NET's HTTP client pools this host's connections. A connection that was verified
     /// for one cluster therefore never serves another cluster at the same address.
     /// </summary>
     public string Origin { get; } = $"http://host-{Interlocked.Increment(ref Count.Value)}";

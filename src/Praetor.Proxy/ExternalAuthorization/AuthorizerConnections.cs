@@ -1,6 +1,5 @@
 using System.Net;
 using Praetor.Proxy.Clusters;
-using Praetor.Proxy.Upstreams;
 
 namespace Praetor.Proxy.ExternalAuthorization;
 

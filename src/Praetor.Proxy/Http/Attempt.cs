@@ -61,6 +61,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
             Authority = forwarding.Route.Rewrite.RewriteHost(host.Address) ?? headers.Host.ToString(),
             Headers = headers,
             Body = forwarding.Body,
+            Charge = _call.Downstream.Charge,
             IsWebSocket = _call.IsWebSocket,
             AcceptsTrailers = _call.IsBridged || HopFields.Lists(headers.TE, "trailers"),
         };
@@ -94,6 +95,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
             return false;
         }
 
+        forwarding.Body?.BeginResponse();
         Response.StatusCode = status;
         _call.TimeToResponse = _call.Duration;
         EditHeaders(headers);
@@ -226,7 +228,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
         if (failure is FormatException || forwarding.Body is { HasFailed: true })
         {
             return AttemptOutcome.Failed(
-                LocalReply.Malformed.Because("a request's body or one of its headers is malformed")
+                LocalReply.Malformed.Because("a request's body is malformed, or its headers are malformed or too large")
             );
         }
 

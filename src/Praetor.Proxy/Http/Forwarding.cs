@@ -143,7 +143,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         var request = call.Context.Request;
 
         // As in Envoy, only the idle timeout applies to a WebSocket. The same holds for an upload or a gRPC stream
-        // until the client has finished sending.
+        // while the proxy waits for the client.
         if (call.IsWebSocket)
         {
             return;
@@ -151,13 +151,21 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
 
         if (call.Context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
         {
-            var mayBeResent =
-                OutgoingRequest.IsIdempotent(request.Method)
-                || cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol));
-            Body = new RequestBody(request.Body, call, route, mayBeResent);
+            Body = new RequestBody(request.Body, call, route, ChooseResentLengthMax(cluster));
         }
 
         call.StartDeadline(route.Timeout);
+    }
+
+    private int ChooseResentLengthMax(UpstreamCluster cluster)
+    {
+        var request = call.Context.Request;
+        if (cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol)))
+        {
+            return cluster.Dialer.Tls is null ? RequestBody.SmallLengthMax : RequestBody.RefusedByProxyLengthMax;
+        }
+
+        return OutgoingRequest.IsIdempotent(request.Method) ? RequestBody.SmallLengthMax : 0;
     }
 
     private async Task<AttemptOutcome> AttemptAsync(Host host, RetryBudget budget)

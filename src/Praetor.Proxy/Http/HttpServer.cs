@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Metering;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Streams;
@@ -28,6 +29,9 @@ internal sealed class HttpServer
 
     // Per connection. Kestrel closes a connection whose client resets streams faster than they finish.
     internal const int StreamsMax = 1024;
+
+    /// <summary>How many bytes of its body an HTTP/2 request may send ahead of the upstream.</summary>
+    internal const int StreamWindow = 256 * 1024;
 
     // Kestrel normally accepts each connection immediately. If this queue is full, new connections wait.
     private readonly Channel<HandedConnection> _handed = Channel.CreateBounded<HandedConnection>(64);
@@ -116,8 +120,10 @@ internal sealed class HttpServer
         (limits.MaxRequestBodySize, limits.MaxRequestBufferSize) = (null, null);
         (limits.MinRequestBodyDataRate, limits.MinResponseDataRate) = (null, null);
 
-        // Each stream gets a sixteenth of the window, so a few stalled upstreams do not block the other streams.
-        (limits.Http2.InitialConnectionWindowSize, limits.Http2.InitialStreamWindowSize) = (4 << 20, 256 << 10);
+        (limits.Http2.InitialConnectionWindowSize, limits.Http2.InitialStreamWindowSize) = (
+            ChooseConnectionWindow(),
+            StreamWindow
+        );
         options.Listen(
             EndPoint,
             listen =>
@@ -128,6 +134,17 @@ internal sealed class HttpServer
         );
         return options;
     }
+
+    /// <summary>
+    /// A connection from another proxy carries many clients, whose stalled uploads must not use up its window. Kestrel
+    /// renews the window only when half of it has been consumed, so it must hold twice the windows of all streams.
+    /// </summary>
+    /// <remarks>
+    /// With little memory, the window is a quarter of the budget, which charges unread bytes twice. The connection then
+    /// stalls before the budget would close it, and the calling proxy opens another connection.
+    /// </remarks>
+    private static int ChooseConnectionWindow() =>
+        (int)Math.Clamp(MemoryShares.Ceilings.ProxyConnections.Bytes / 4, 4 << 20, 2 * StreamsMax * StreamWindow);
 
     private static async Task ServeUntilRetiredAsync(ConnectionContext connection, ConnectionDelegate next)
     {

@@ -1,4 +1,6 @@
 using System.Buffers;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Praetor.Proxy.Routes;
 using Praetor.Proxy.Streams;
 using Praetor.Sockets;
@@ -7,29 +9,44 @@ namespace Praetor.Proxy.Http;
 
 /// <summary>
 /// The body of a request as the attempts read it, one attempt at a time. It counts the bytes, and keeps them in case
-/// the request is sent again. The route's timeout does not run while the client is uploading.
+/// the request is sent again.
 /// </summary>
+/// <remarks>
+/// Until the body has ended, the route's timeout starts again at each read, and stops while a read waits for the
+/// client. It therefore ends an upload only if the upstream neither takes the body nor begins its response.
+/// </remarks>
 /// <param name="body">The body from Kestrel.</param>
-/// <param name="mayBeResent">Whether the proxy may resend a small request even if the route has no retries.</param>
-internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, bool mayBeResent) : AsyncStream
+/// <param name="resentLengthMax">How many bytes to keep for a resend if the route has no retries; 0 for none.</param>
+internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, int resentLengthMax) : AsyncStream
 {
+    /// <summary>This is also the default window of an HTTP/2 stream, and a refused stream gets no more.</summary>
+    public const int SmallLengthMax = 1 << 16;
+
+    /// <summary>
+    /// The most that has been read of any body when a draining proxy refuses its stream: that proxy's window, the
+    /// piece that waits for credit, and the rest of the last read.
+    /// </summary>
+    public const int RefusedByProxyLengthMax = HttpServer.StreamWindow + (2 * ReadLengthMax);
+
     // As in Envoy, a longer body is not retried.
     private const int RetriedLengthMax = 1 << 20;
 
-    // This is also the first window of an HTTP/2 stream, and an upstream that refuses a stream grants no more.
-    private const int ResentLengthMax = 1 << 16;
+    private const int ReadLengthMax = 1 << 16;
 
     // Most bodies fit. The buffer doubles when it is full.
     private const int KeptLengthFirst = 4 * 1024;
 
-    private readonly int _keptLengthMax = route.Retries is null ? ResentLengthMax : RetriedLengthMax;
+    private readonly int _keptLengthMax = route.Retries is null ? resentLengthMax : RetriedLengthMax;
 
-    // Guards the release of _kept. A retry is decided while the last attempt may still be uploading on another thread.
+    // Guards the release of _kept, and the route's timeout. A retry is decided and a response begins while the attempt
+    // may still be uploading on another thread.
     private readonly Lock _gate = new();
     private bool _isHeld;
+    private volatile bool _hasResponse;
 
     // Null if no attempt can follow, and when the body has become too long.
-    private ArrayBufferWriter<byte>? _kept = route.Retries is null && !mayBeResent ? null : new(KeptLengthFirst);
+    private ArrayBufferWriter<byte>? _kept =
+        route.Retries is null && resentLengthMax == 0 ? null : new(KeptLengthFirst);
     private int _chargedBytes;
     private int _position;
     private long _lengthRead;
@@ -55,7 +72,14 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
     public bool CanRewind => _kept?.WrittenCount <= _keptLengthMax && !HasFailed;
 
     /// <summary>Whether the body can be rewound and, as far as is known, has at most 64 KiB.</summary>
-    public bool IsSmall => CanRewind && (DeclaredLength ?? _lengthRead) <= ResentLengthMax;
+    public bool IsSmall => CanRewind && (DeclaredLength ?? _lengthRead) <= SmallLengthMax;
+
+    /// <summary>The trailers of an HTTP/2 request whose body has ended; otherwise null.</summary>
+    public IHeaderDictionary? Trailers =>
+        HttpProtocol.IsHttp2(call.Context.Request.Protocol)
+        && call.Context.Features.Get<IHttpRequestTrailersFeature>() is { Available: true } feature
+            ? feature.Trailers
+            : null;
 
     /// <summary>
     /// Keeps all bytes until <see cref="Rewind"/>, even if an upload that is still running exceeds the limit. Returns
@@ -81,35 +105,31 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
         _isHeld = false;
     }
 
+    /// <summary>Reports that the client gets the response of this attempt, so no other attempt follows.</summary>
+    public void BeginResponse()
+    {
+        _hasResponse = true;
+        SetTimeout(waitsForUpstream: false);
+    }
+
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        if (!HasBegun)
-        {
-            // Until now, the timeout has limited the wait for a connection.
-            HasBegun = true;
-            call.StartDeadline(Timeout.InfiniteTimeSpan);
-        }
-
-        if (_kept?.WrittenCount > _keptLengthMax && _position == _kept.WrittenCount && _reading is null)
-        {
-            lock (_gate)
-            {
-                _kept = _isHeld ? _kept : null;
-            }
-
-            Charge(_kept?.Capacity ?? 0);
-        }
-
+        HasBegun = true;
+        ReleaseIfUseless();
         try
         {
-            if (_kept is { } kept)
+            var reading = _kept is { } kept
+                ? ReadKeptAsync(kept, buffer, cancellationToken)
+                : ReadDirectlyAsync(buffer, cancellationToken);
+            if (!reading.IsCompleted)
             {
-                return await ReadKeptAsync(kept, buffer, cancellationToken);
+                SetTimeout(waitsForUpstream: false);
             }
 
-            var count = await body.ReadAsync(buffer, cancellationToken);
-            return buffer.IsEmpty ? 0 : Counted(count);
+            var count = await reading;
+            SetTimeout(waitsForUpstream: true);
+            return count;
         }
         catch (Exception ended) when (Connection.HasEnded(ended) && !cancellationToken.IsCancellationRequested)
         {
@@ -135,6 +155,37 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
         await base.DisposeAsync();
     }
 
+    private void ReleaseIfUseless()
+    {
+        if (_position == _kept?.WrittenCount && _reading is null && (_hasResponse || _position > _keptLengthMax))
+        {
+            lock (_gate)
+            {
+                _kept = _isHeld ? _kept : null;
+            }
+
+            Charge(_kept?.Capacity ?? 0);
+        }
+    }
+
+    /// <summary>Does nothing after the end of the body, from which the timeout runs without a pause.</summary>
+    private void SetTimeout(bool waitsForUpstream)
+    {
+        lock (_gate)
+        {
+            if (!HasEnded)
+            {
+                call.StartDeadline(waitsForUpstream && !_hasResponse ? route.Timeout : Timeout.InfiniteTimeSpan);
+            }
+        }
+    }
+
+    private async ValueTask<int> ReadDirectlyAsync(Memory<byte> buffer, CancellationToken cancellationToken)
+    {
+        var count = await body.ReadAsync(buffer, cancellationToken);
+        return buffer.IsEmpty ? 0 : Counted(count);
+    }
+
     private async ValueTask<int> ReadKeptAsync(
         ArrayBufferWriter<byte> kept,
         Memory<byte> buffer,
@@ -144,7 +195,8 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
         if (_position == kept.WrittenCount && !HasEnded)
         {
             _disposed ??= new();
-            _reading ??= body.ReadAsync(kept.GetMemory(), _disposed.Token).AsTask();
+            var free = kept.GetMemory();
+            _reading ??= body.ReadAsync(free[..Math.Min(free.Length, ReadLengthMax)], _disposed.Token).AsTask();
             Charge(kept.Capacity);
             kept.Advance(Counted(await _reading.WaitAsync(cancellationToken)));
             _reading = null;
@@ -178,8 +230,11 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
 
         if (count == 0 && !HasEnded)
         {
-            HasEnded = true;
-            call.StartDeadline(route.Timeout);
+            lock (_gate)
+            {
+                HasEnded = true;
+                call.StartDeadline(route.Timeout);
+            }
         }
 
         return count;

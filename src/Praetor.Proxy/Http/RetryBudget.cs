@@ -10,7 +10,7 @@ namespace Praetor.Proxy.Http;
 /// <param name="body">Null if the request has no body.</param>
 internal sealed class RetryBudget(RetryRules? rules, UpstreamCluster cluster, RequestBody? body) : IDisposable
 {
-    // .NET's HTTP client also resends a refused request three times.
+    // A host that refuses a request four times is not just replacing a connection.
     private const int ResendsMax = 3;
 
     private int _resends;
@@ -42,7 +42,7 @@ internal sealed class RetryBudget(RetryRules? rules, UpstreamCluster cluster, Re
     /// </summary>
     public bool TryTakeResend()
     {
-        var canResend = _resends < ResendsMax && body?.CanRewind == true;
+        var canResend = _resends < ResendsMax && body?.TryHold() != false;
         _resends += canResend ? 1 : 0;
         return canResend;
     }

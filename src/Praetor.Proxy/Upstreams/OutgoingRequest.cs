@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Limits;
 using Praetor.Proxy.Http;
 
 namespace Praetor.Proxy.Upstreams;
@@ -7,6 +8,9 @@ namespace Praetor.Proxy.Upstreams;
 /// <summary>A request as an upstream receives it, with either version of HTTP.</summary>
 internal sealed class OutgoingRequest
 {
+    // Kestrel closes the whole connection if the headers and the trailers of a request are more than 200 together.
+    private const int TrailersMax = 50;
+
     // An exchange writes the host and the framing itself, so that they always agree with the bytes that it sends.
     // Kestrel has already responded to Expect. The other headers apply to one connection (RFC 9110, section 7.6.1).
     private static readonly FrozenSet<string> NotForwarded = FrozenSet.Create(
@@ -26,6 +30,9 @@ internal sealed class OutgoingRequest
 
     /// <summary>Null if the request has no body.</summary>
     public RequestBody? Body { get; init; }
+
+    /// <summary>The client's connection, which pays for a response that waits in the exchange.</summary>
+    public ConnectionCharge? Charge { get; init; }
 
     public bool IsWebSocket { get; init; }
 
@@ -63,9 +70,24 @@ internal sealed class OutgoingRequest
     /// The headers that the upstream receives. Repeated headers are joined in the way that intentions read them.
     /// </summary>
     /// <exception cref="FormatException">A filter has added a header that could begin another header.</exception>
-    public IEnumerable<(string Name, string Value)> ForwardedHeaders()
+    public IEnumerable<(string Name, string Value)> ForwardedHeaders() =>
+        AcceptsTrailers ? Filter(Headers).Append(("TE", "trailers")) : Filter(Headers);
+
+    /// <summary>
+    /// The trailers that an HTTP/2 upstream receives. Call it after the body has been read to its end.
+    /// </summary>
+    /// <exception cref="FormatException">A trailer is malformed, or there are more than 50.</exception>
+    public IEnumerable<(string Name, string Value)> ForwardedTrailers() =>
+        Body?.Trailers switch
+        {
+            null => [],
+            { Count: > TrailersMax } => throw new FormatException("The request has too many trailers."),
+            var trailers => Filter(trailers),
+        };
+
+    private static IEnumerable<(string Name, string Value)> Filter(IHeaderDictionary headers)
     {
-        foreach (var (name, values) in Headers)
+        foreach (var (name, values) in headers)
         {
             if (!NotForwarded.Contains(name))
             {
@@ -74,11 +96,6 @@ internal sealed class OutgoingRequest
                     ? (name, value)
                     : throw new FormatException("A header contains a character that is not allowed.");
             }
-        }
-
-        if (AcceptsTrailers)
-        {
-            yield return ("TE", "trailers");
         }
     }
 }

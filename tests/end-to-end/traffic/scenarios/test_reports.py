@@ -258,16 +258,8 @@ def test_reported_early_responses_http2(mesh):
     )
 
 
-class LostResponseError(AssertionError):
-    """Only this failure is expected. A failure of the test's setup still counts."""
-
-
-@pytest.mark.xfail(raises=LostResponseError, strict=True, reason="docs/known-issues.md: a lost early HTTP/2 response")
 def test_early_http2_response_survives_a_second_reset(mesh):
-    """The application follows its reset with a second one, as the library h2 does if the request's body is in flight.
-
-    The HTTP client of .NET then discards the complete response, in about nine of ten attempts.
-    """
+    """The application follows its reset with a second one, as the library h2 does if the body is in flight."""
 
     def reject(sock):
         link = Link(sock, client=False)
@@ -287,8 +279,7 @@ def test_early_http2_response_survives_a_second_reset(mesh):
     mesh.wait_for_outcome(port, 413)
     client = port.connect_http2()
     replies = [client.finish(client.start("/", {}, "POST", b"a", end=False)) for _ in range(100)]
-    if lost := sum((reply.status, reply.body, reply.error) != (413, b"no", None) for reply in replies):
-        raise LostResponseError(f"{lost} of 100 early responses were lost")
+    assert {(reply.status, reply.body, reply.error) for reply in replies} == {(413, b"no", None)}
 
 
 def test_reported_routes(mesh):

@@ -2,12 +2,13 @@ using System.Net;
 using System.Text;
 using Praetor.Certificates.Connections;
 using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Upstreams;
 
-namespace Praetor.Proxy.Upstreams;
+namespace Praetor.Proxy.ExternalAuthorization;
 
 /// <summary>
-/// .NET's HTTP client on the connections that clusters dial. It carries HTTP/2 to upstreams, and the calls to
-/// authorization services. The client is created for the first request. Any thread may call it.
+/// .NET's HTTP client on the connections that clusters dial. It carries the calls to authorization services. The
+/// client is created for the first request. Any thread may call it.
 /// </summary>
 internal sealed class HostClient : IDisposable
 {

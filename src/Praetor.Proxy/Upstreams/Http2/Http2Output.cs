@@ -1,0 +1,155 @@
+using System.Buffers.Binary;
+using Praetor.Proxy.Streams;
+
+namespace Praetor.Proxy.Upstreams.Http2;
+
+/// <summary>
+/// The frames that wait for the socket of one connection. It shares the connection's flow-control window among the
+/// uploads, one frame at a time. The lock of its connection guards it.
+/// </summary>
+internal sealed class Http2Output
+{
+    // Uploads wait while this much is queued, so that a new request is not far behind them.
+    private const int UploadBacklogMax = 128 * 1024;
+
+    // Only headers can exceed the backlog of uploads. The connection gets no new streams while this much is queued.
+    private const int BacklogMax = 4 << 20;
+
+    // Envoy also closes a connection whose peer provokes replies without reading them.
+    private const int UnsentRepliesMax = 10_000;
+
+    private readonly ByteQueue _bytes = new(charge: null);
+    private readonly Queue<Http2Stream> _uploads = [];
+    private TaskCompletionSource? _work;
+    private int _unsentReplies;
+    private bool _hasSentHeaders;
+
+    public Http2Output()
+    {
+        _bytes.Append("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8);
+
+        // SETTINGS_ENABLE_PUSH is 0.
+        Append(new Frame(FrameType.Settings, FrameFlags.None, 0, [0, 2, 0, 0, 0, 0]));
+    }
+
+    /// <summary>How many bytes of all uploads together the upstream allows.</summary>
+    public long Window { get; private set; } = Http2Stream.DefaultWindow;
+
+    public bool IsEmpty => _bytes.Length == 0;
+
+    /// <summary>Whether so much is queued that the upstream does not seem to read.</summary>
+    public bool IsBackedUp => _bytes.Length >= BacklogMax;
+
+    /// <summary>Completes when a frame has been queued, or at <see cref="Wake"/>.</summary>
+    public Task WaitForWorkAsync() => (_work ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+
+    public void Wake()
+    {
+        _work?.SetResult();
+        _work = null;
+    }
+
+    /// <summary>Moves the next bytes for the socket into a buffer, and returns their number.</summary>
+    public int MoveTo(Span<byte> buffer)
+    {
+        var count = _bytes.MoveTo(buffer);
+        _unsentReplies = Math.Min(_unsentReplies, _bytes.Length / Frame.HeaderLength);
+        ContinueUploads();
+        return count;
+    }
+
+    public void Append(Frame frame)
+    {
+        frame.WriteTo(_bytes.Extend(Frame.HeaderLength + frame.Payload.Length));
+        Wake();
+    }
+
+    /// <summary>Queues a frame whose payload is one number.</summary>
+    public void Append(FrameType type, int streamId, int number)
+    {
+        Span<byte> payload = stackalloc byte[sizeof(int)];
+        BinaryPrimitives.WriteInt32BigEndian(payload, number);
+        Append(new Frame(type, FrameFlags.None, streamId, payload));
+    }
+
+    /// <exception cref="InvalidResponseException">The upstream does not read the replies.</exception>
+    public void Acknowledge(FrameType type, ReadOnlySpan<byte> payload)
+    {
+        if (++_unsentReplies > UnsentRepliesMax)
+        {
+            throw new InvalidResponseException("it floods the HTTP/2 connection with control frames");
+        }
+
+        Append(new Frame(type, FrameFlags.Acknowledgment, 0, payload));
+    }
+
+    public void AppendHeaders(Http2Stream stream, ReadOnlySpan<byte> block, bool endsStream)
+    {
+        if (!_hasSentHeaders)
+        {
+            // This sets the size of our dynamic table to 0, which satisfies every SETTINGS_HEADER_TABLE_SIZE.
+            block = (byte[])[0x20, .. block];
+            _hasSentHeaders = true;
+        }
+
+        stream.HasSentEnd = endsStream;
+        var (type, flags) = (FrameType.Headers, endsStream ? FrameFlags.EndStream : FrameFlags.None);
+        while (block.Length > Frame.PayloadLengthMax)
+        {
+            Append(new Frame(type, flags, stream.Id, block[..Frame.PayloadLengthMax]));
+            block = block[Frame.PayloadLengthMax..];
+            (type, flags) = (FrameType.Continuation, FrameFlags.None);
+        }
+
+        Append(new Frame(type, flags | FrameFlags.EndHeaders, stream.Id, block));
+    }
+
+    public void AddCredit(int bytes)
+    {
+        Window += bytes;
+        ContinueUploads();
+    }
+
+    /// <summary>
+    /// Sends as much of a stream's unsent bytes as is allowed. Call it again when its window has grown.
+    /// </summary>
+    public void Upload(Http2Stream stream)
+    {
+        Enqueue(stream);
+        ContinueUploads();
+    }
+
+    private void Enqueue(Http2Stream stream)
+    {
+        if (!stream.IsQueued && !stream.Unsent.IsEmpty)
+        {
+            stream.IsQueued = true;
+            _uploads.Enqueue(stream);
+        }
+    }
+
+    private void ContinueUploads()
+    {
+        while (Window > 0 && _bytes.Length < UploadBacklogMax && _uploads.TryDequeue(out var stream))
+        {
+            stream.IsQueued = false;
+            var allowed = Math.Min(Frame.PayloadLengthMax, Math.Min(Window, stream.SendWindow));
+            var count = (int)Math.Clamp(allowed, 0, stream.Unsent.Length);
+            if (count == 0)
+            {
+                continue;
+            }
+
+            Append(new Frame(FrameType.Data, FrameFlags.None, stream.Id, stream.Unsent.Span[..count]));
+            Window -= count;
+            stream.SendWindow -= count;
+            stream.Unsent = stream.Unsent[count..];
+            if (stream.Unsent.IsEmpty)
+            {
+                stream.EndWrite();
+            }
+
+            Enqueue(stream);
+        }
+    }
+}
