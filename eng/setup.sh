@@ -102,6 +102,8 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need openssl openssl
     need nft nftables
     need iptables iptables
+    need gcc gcc
+    need /usr/include/pthread.h libc6-dev
     ;;
   proxy-partners)
     need h2load nghttp2-client
