@@ -49,7 +49,7 @@ internal sealed partial class Orphans : IDisposable
             {
                 // A process that has exited may have left new orphans since the list was read.
                 var roots = ProcessTree.ListChildren(Environment.ProcessId).Except(_inherited).ToList();
-                if (roots.Count(it => it != _child && WaitFor(it, 0, WithoutWaiting) == it) == 0)
+                if (roots.RemoveAll(it => it != _child && WaitFor(it, 0, WithoutWaiting) == it) == 0)
                 {
                     return roots;
                 }

@@ -1,5 +1,4 @@
 using System.Net;
-using Praetor.Model;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
