@@ -22,6 +22,12 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
     // Each round frees this part of the limit too, so that a flood does not sort all connections for each of its own.
     private const int HeadroomDivisor = 16;
 
+    // The buffers for promised bytes can be twice as large as those bytes.
+    private const int PromisedDivisor = 8;
+
+    // A promise needs this multiple of its size to be free, so that large promises leave room for small promises.
+    private const int PromiseRoomFactor = 4;
+
     // A closed connection normally ends within milliseconds. A handler that hangs must not stop other connections.
     private static readonly TimeSpan ClosingWaitMax = TimeSpan.FromSeconds(1);
 
@@ -32,6 +38,7 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
     private readonly Lock _gate = new();
     private readonly LinkedList<ConnectionCharge> _open = [];
     private long _closing;
+    private long _promised;
     private TaskCompletionSource? _closed;
 
     /// <summary>The bytes that all connections hold, without the connections that this budget has closed.</summary>
@@ -101,6 +108,24 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
         }
 
         return taken;
+    }
+
+    internal bool TryPromise(int bytes)
+    {
+        lock (_gate)
+        {
+            var fits = _promised + ((long)PromiseRoomFactor * bytes) <= getLimit() / PromisedDivisor;
+            _promised += fits ? bytes : 0;
+            return fits;
+        }
+    }
+
+    internal void EndPromise(int bytes)
+    {
+        lock (_gate)
+        {
+            _promised -= bytes;
+        }
     }
 
     internal void Count(long bytes) => Interlocked.Add(ref _held, bytes);

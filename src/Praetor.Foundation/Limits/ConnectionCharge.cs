@@ -58,6 +58,16 @@ public sealed class ConnectionCharge : IDisposable
     }
 
     /// <summary>
+    /// Asks whether a peer may be allowed to send more bytes than usual, for example with a larger flow-control window.
+    /// The promises of all connections stay below an eighth of the budget. After a result of true, the caller must call
+    /// <see cref="EndPromise"/>, even if the connection has closed.
+    /// </summary>
+    public bool TryPromise(int bytes) => _budget.TryPromise(bytes);
+
+    /// <summary>Returns bytes that <see cref="TryPromise"/> has granted.</summary>
+    public void EndPromise(int bytes) => _budget.EndPromise(bytes);
+
+    /// <summary>
     /// Slows down a costly connection while the budget is short. A connection with only a few ordinary requests, such as
     /// session renewals, never waits.
     /// </summary>

@@ -98,7 +98,7 @@ internal sealed class Http2Exchange(OutgoingRequest request, Host host, Http2Poo
         ReturnBuffer();
 
         // The stream has closed, so the connection no longer touches it.
-        _stream.Body.Clear();
+        _stream.Release();
         await _uploading;
         _upload?.Dispose();
     }

@@ -112,7 +112,8 @@ internal sealed class Http2Stream(ConnectionCharge? charge)
     /// </summary>
     /// <remarks>
     /// The window doubles if the client has taken that half within two round trips, because the window then limits the
-    /// speed. A slow client therefore occupies little memory, and a distant upstream is still fast.
+    /// speed. A client that never reads also looks fast until its socket buffers are full. The memory budget therefore
+    /// limits the growth of all windows together.
     /// </remarks>
     /// <param name="roundTrip">In the unit of <paramref name="now"/>; 0 if it is not known.</param>
     public int TakeCredit(long now, long roundTrip)
@@ -123,9 +124,7 @@ internal sealed class Http2Stream(ConnectionCharge? charge)
             return 0;
         }
 
-        var growth =
-            now - _creditedAt < 2 * roundTrip ? Math.Min(_receiveWindow, ReceiveWindowMax - _receiveWindow) : 0;
-        _receiveWindow += growth;
+        var growth = now - _creditedAt < 2 * roundTrip ? GrowWindow() : 0;
         _uncreditedBytes -= free;
         _creditedAt = now;
         return free + growth;
@@ -146,6 +145,29 @@ internal sealed class Http2Stream(ConnectionCharge? charge)
         Unsent = default;
         Written?.SetResult();
         Written = null;
+    }
+
+    /// <summary>Returns the stream's memory to the budget. Call it once, after the stream has closed.</summary>
+    public void Release()
+    {
+        Body.Clear();
+        if (_receiveWindow > DefaultWindow)
+        {
+            charge?.EndPromise(_receiveWindow - DefaultWindow);
+        }
+    }
+
+    /// <summary>Returns by how many bytes the window has grown.</summary>
+    private int GrowWindow()
+    {
+        var growth = Math.Min(_receiveWindow, ReceiveWindowMax - _receiveWindow);
+        if (growth == 0 || charge?.TryPromise(growth) == false)
+        {
+            return 0;
+        }
+
+        _receiveWindow += growth;
+        return growth;
     }
 
     private void Wake()
