@@ -10,6 +10,9 @@ namespace Praetor.Proxy.Upstreams.Http2;
 /// <remarks>As in <see cref="Http1Pool"/>, the key is the <see cref="Host"/> and not its address.</remarks>
 internal sealed class Http2Pool(ProxyLog log, TimeProvider time) : IDisposable
 {
+    // A host may leave a new connection unanswered, while an older connection accepts streams again.
+    private static readonly TimeSpan ChoiceInterval = TimeSpan.FromMilliseconds(100);
+
     // Never disposed. It has no timer or wait handle, and the connections use its token until they have ended.
 #pragma warning disable CA2213
     private readonly CancellationTokenSource _stopping = new();
@@ -45,7 +48,7 @@ internal sealed class Http2Pool(ProxyLog log, TimeProvider time) : IDisposable
             }
 
             await connection
-                .Session.Greeted.WaitAsync(cancellationToken)
+                .Session.Greeted.WaitAsync(ChoiceInterval, time, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             lock (connection.Gate)
             {
@@ -62,8 +65,9 @@ internal sealed class Http2Pool(ProxyLog log, TimeProvider time) : IDisposable
                 }
 
                 // The request dials again only if other requests have filled the connection, so the loop ends.
-                if (!connection.Session.WasUsed)
+                if (connection.Session is { Greeted.IsCompleted: true, WasUsed: false })
                 {
+                    connection.Session.Retire();
                     throw connection.Session.Failure ?? new RefusedStreamException();
                 }
             }
