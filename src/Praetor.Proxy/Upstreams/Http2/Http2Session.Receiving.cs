@@ -19,6 +19,12 @@ internal sealed partial class Http2Session
     private (int StreamId, bool EndsStream)? _continued;
     private int _uncreditedBytes;
 
+    // Includes the headers of the block's frames, so that empty frames count too.
+    private int _headerBlockLength;
+
+    // 0 unless the upstream has announced that it closes the connection because of an error.
+    private int _goAwayErrorCode;
+
     // Both are in the unit of the clock's timestamps. The round trip is 0 until the only PING has been acknowledged.
     private long _pingedAt;
     private long _roundTrip;
@@ -73,7 +79,7 @@ internal sealed partial class Http2Session
                 _roundTrip = _time.GetTimestamp() - _pingedAt;
                 break;
             case FrameType.GoAway:
-                ApplyGoAway(lastStreamId: frame.GetNumber(0));
+                ApplyGoAway(lastStreamId: frame.GetNumber(0), errorCode: frame.GetNumber(sizeof(int)));
                 break;
             case FrameType.WindowUpdate when frame.StreamId == 0:
                 Output.AddCredit(frame.GetNumber(0));
@@ -125,7 +131,8 @@ internal sealed partial class Http2Session
     private void ApplyHeaders(Frame frame, Http2Stream? stream)
     {
         _headerBlock.Append(_continued is null ? frame.GetContent() : frame.Payload);
-        if (_headerBlock.Length > HeaderBlockLengthMax)
+        _headerBlockLength += Frame.HeaderLength + frame.Payload.Length;
+        if (_headerBlockLength > HeaderBlockLengthMax)
         {
             throw new InvalidResponseException("its headers are too large");
         }
@@ -139,6 +146,7 @@ internal sealed partial class Http2Session
 
         var headers = _decoder.Decode(_headerBlock.Bytes);
         _headerBlock.Clear();
+        _headerBlockLength = 0;
         _continued = null;
         if (stream is not null)
         {
@@ -229,8 +237,9 @@ internal sealed partial class Http2Session
         Output.Upload(stream);
     }
 
-    private void ApplyGoAway(int lastStreamId)
+    private void ApplyGoAway(int lastStreamId, int errorCode)
     {
+        _goAwayErrorCode = errorCode;
         Retire();
         foreach (var stream in _streams.Values.Where(it => it.Id > lastStreamId && it.Status == 0))
         {

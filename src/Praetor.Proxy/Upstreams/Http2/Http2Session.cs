@@ -144,10 +144,11 @@ internal sealed partial class Http2Session
     /// <summary>Fails all open streams, because the connection has ended.</summary>
     public void Fail(Exception failure)
     {
-        Failure ??= failure;
+        Failure ??=
+            _goAwayErrorCode == 0 ? failure : new IOException($"it sent GOAWAY with the error code {_goAwayErrorCode}");
         foreach (var stream in _streams.Values)
         {
-            Close(stream, failure, sendsReset: false);
+            Close(stream, Failure, sendsReset: false);
         }
 
         Retire();

@@ -209,6 +209,34 @@ public sealed class Http2SessionTests
         });
 
     [Fact]
+    public void Endless_series_of_empty_continuation_frames_closes_the_connection()
+    {
+        Open();
+        Receive(FrameType.Headers, 1, [Status200]);
+
+        Assert.Throws<InvalidResponseException>(() =>
+        {
+            for (var count = 0; count < 30_000; count++)
+            {
+                Receive(FrameType.Continuation, 1, []);
+            }
+        });
+    }
+
+    [Theory]
+    [InlineData(0, "closed")]
+    [InlineData(11, "it sent GOAWAY with the error code 11")]
+    public void Failure_names_the_error_code_of_a_GoAway(byte code, string message)
+    {
+        var stream = Open();
+        Receive(FrameType.GoAway, 0, [0, 0, 0, 1, 0, 0, 0, code]);
+
+        _session.Fail(new IOException("closed"));
+
+        Assert.Equal(message, stream.Failure?.GetBaseException().Message);
+    }
+
+    [Fact]
     [FuzzTarget(typeof(Frame))]
     [FuzzTarget(typeof(Http2Session))]
     public void Damaged_frames_are_applied_or_rejected()
