@@ -162,7 +162,9 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         var request = call.Context.Request;
         if (cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol)))
         {
-            return cluster.Dialer.Tls is null ? RequestBody.SmallLengthMax : RequestBody.RefusedByProxyLengthMax;
+            return cluster.Dialer.Tls is null
+                ? RequestBody.RefusedByApplicationLengthMax
+                : RequestBody.RefusedByProxyLengthMax;
         }
 
         return OutgoingRequest.IsIdempotent(request.Method) ? RequestBody.SmallLengthMax : 0;

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Praetor.Proxy.Routes;
 using Praetor.Proxy.Streams;
+using Praetor.Proxy.Upstreams.Http2;
 using Praetor.Sockets;
 
 namespace Praetor.Proxy.Http;
@@ -13,13 +14,14 @@ namespace Praetor.Proxy.Http;
 /// </summary>
 /// <remarks>
 /// Until the body has ended, the route's timeout starts again at each read, and stops while a read waits for the
-/// client. It therefore ends an upload only if the upstream neither takes the body nor begins its response.
+/// client. It therefore ends an upload only if the upstream neither takes the body nor begins its response. If the
+/// body is known to exceed 1 MiB, the timeout starts only at its end, because a slow reader looks like a stalled one.
 /// </remarks>
 /// <param name="body">The body from Kestrel.</param>
 /// <param name="resentLengthMax">How many bytes to keep for a resend if the route has no retries; 0 for none.</param>
 internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, int resentLengthMax) : AsyncStream
 {
-    /// <summary>This is also the default window of an HTTP/2 stream, and a refused stream gets no more.</summary>
+    /// <summary>The longest body that is resent after an HTTP/1.1 connection has closed.</summary>
     public const int SmallLengthMax = 1 << 16;
 
     /// <summary>
@@ -28,8 +30,14 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
     /// </summary>
     public const int RefusedByProxyLengthMax = HttpServer.StreamWindow + (2 * ReadLengthMax);
 
+    /// <summary>The same limit for an application whose streams have the default window.</summary>
+    public const int RefusedByApplicationLengthMax = Http2Stream.DefaultWindow + (2 * ReadLengthMax);
+
     // As in Envoy, a longer body is not retried.
     private const int RetriedLengthMax = 1 << 20;
+
+    // Envoy reads this far ahead of the upstream, so its timeout also ends such a request if the upstream hangs.
+    private const int TimedLengthMax = 1 << 20;
 
     private const int ReadLengthMax = 1 << 16;
 
@@ -175,7 +183,8 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
         {
             if (!HasEnded)
             {
-                call.StartDeadline(waitsForUpstream && !_hasResponse ? route.Timeout : Timeout.InfiniteTimeSpan);
+                var isTimed = waitsForUpstream && !_hasResponse && (DeclaredLength ?? _lengthRead) <= TimedLengthMax;
+                call.StartDeadline(isTimed ? route.Timeout : Timeout.InfiniteTimeSpan);
             }
         }
     }
