@@ -99,7 +99,7 @@ internal sealed class LockCommand : ApiCommand
             async client =>
             {
                 // Until the client has read its token file, which may hang, a signal must terminate the process.
-                using var ended = EndSignal.IncludingHangUp(context, cancellationToken);
+                using var ended = EndSignal.IncludingQuit(context, cancellationToken);
                 var prefix = arguments[0].Trim('/');
                 await using var taken = LockAt(client, prefix, string.Join(' ', arguments.Skip(1)), context);
                 return await AcquireAsync(context, taken, ended.Token)
@@ -211,7 +211,7 @@ internal sealed class LockCommand : ApiCommand
             var exited = child.RunAsync(input: default, CancellationToken.None);
             var lost = taken.WaitUntilLostAsync(over.Token);
             var isEnded = await Task.WhenAny(exited, lost) == exited;
-            if (!isEnded)
+            if (!isEnded || (child.HasOrphans && await IsInterruptedAsync(child, lost)))
             {
                 var isLost = lost.IsCompletedSuccessfully;
                 if (isLost)
@@ -219,12 +219,12 @@ internal sealed class LockCommand : ApiCommand
                     context.Error.Log($"Lock lost: {await lost}");
                 }
 
-                Explain(context, $"{(isLost ? "Lock lost" : "Shutdown triggered")}, killing child");
-                await StopAsync(context, child);
-            }
-            else if (child.HasOrphans && await IsInterruptedAsync(child, lost))
-            {
-                Explain(context, "Child interrupted, killing its remaining processes");
+                Explain(
+                    context,
+                    isEnded
+                        ? "Child interrupted, killing its remaining processes"
+                        : $"{(isLost ? "Lock lost" : "Shutdown triggered")}, killing child"
+                );
                 await StopAsync(context, child);
             }
 

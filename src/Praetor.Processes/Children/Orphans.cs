@@ -45,19 +45,26 @@ internal sealed partial class Orphans : IDisposable
     {
         lock (_gate)
         {
-            while (true)
-            {
-                // A process that has exited may have left new orphans since the list was read.
-                var roots = ProcessTree.ListChildren(Environment.ProcessId).Except(_inherited).ToList();
-                if (roots.RemoveAll(it => it != _child && WaitFor(it, 0, WithoutWaiting) == it) == 0)
-                {
-                    return roots;
-                }
-            }
+            // Each thread has its own list of children. If the first process exits between the reads of two lists, its
+            // orphans move to a list that has already been read.
+            return ReapAndList() is [_, ..] roots ? roots : ReapAndList();
         }
     }
 
     public void Dispose() => _exits?.Dispose();
+
+    private List<int> ReapAndList()
+    {
+        while (true)
+        {
+            // A process that has exited may have left new orphans since the list was read.
+            var roots = ProcessTree.ListChildren(Environment.ProcessId).Except(_inherited).ToList();
+            if (roots.RemoveAll(it => it != _child && WaitFor(it, 0, WithoutWaiting) == it) == 0)
+            {
+                return roots;
+            }
+        }
+    }
 
     [LibraryImport("libc", EntryPoint = "prctl")]
     private static partial int Control(int option, nuint second, nuint third, nuint fourth, nuint fifth);

@@ -8,7 +8,7 @@ namespace Praetor.Rpc.Pool;
 /// </summary>
 /// <remarks>
 /// A reset fails all calls on the connection, and any client can give up on its own write. The connection is therefore
-/// reset only if no other write still waits, and if the server has not even responded to pings.
+/// reset only if the server has not even responded to pings. Other writes that wait for this server then fail too.
 /// </remarks>
 internal sealed class UnansweredWrites : IDisposable
 {
@@ -91,7 +91,7 @@ internal sealed class UnansweredWrites : IDisposable
             var heardAt = _session.HeardAt;
             _failedAt = heardAt > _failedAt ? null : _failedAt;
             isSilent = _failedAt is not null && _time.GetElapsedTime(Math.Max(heardAt, _watchedSince)) >= SilenceMax;
-            if (_waiting > 0 || (_failedAt is not null && !isSilent))
+            if (!isSilent && (_waiting > 0 || _failedAt is not null))
             {
                 return;
             }

@@ -85,9 +85,14 @@ internal sealed partial class MemberReconciler(
             await ReconcileAsync(member.Name, member, now, cancellationToken);
         }
 
-        foreach (var name in Reaped(members).Union(isDue && now >= RejoinMax ? Unknown(members) : []))
+        foreach (var name in Reaped(members))
         {
             await ReconcileAsync(name, null, now, cancellationToken);
+        }
+
+        foreach (var name in isDue && now >= RejoinMax ? Unknown(members) : [])
+        {
+            await ReconcileUnknownAsync(name, now, cancellationToken);
         }
 
         _reconciled = members;
@@ -119,6 +124,29 @@ internal sealed partial class MemberReconciler(
         else
         {
             LogNotReconciled(logger, name, error.Text, _retries.Failed(name, now));
+        }
+    }
+
+    /// <summary>
+    /// A leader that has just started knows no failed member. It only marks such a node as critical while a lock holder may
+    /// rely on the TTL of its session. After an error, the next full comparison tries again.
+    /// </summary>
+    private async ValueTask ReconcileUnknownAsync(string name, TimeSpan now, CancellationToken cancellationToken)
+    {
+        if (!store.View().HasTtlOnlySession(name))
+        {
+            await ReconcileAsync(name, null, now, cancellationToken);
+        }
+        else if (
+            await RegisterAsync(
+                MemberRegistration.Lost(store.View(), name, settings.Datacenter),
+                LogFailed,
+                cancellationToken
+            ) is
+            { } error
+        )
+        {
+            LogNotReconciled(logger, name, error.Text, Interval);
         }
     }
 
@@ -292,16 +320,12 @@ internal sealed partial class MemberReconciler(
             .Select(static it => it.Name);
     }
 
-    /// <summary>
-    /// Returns the nodes that have a <c>serfHealth</c> check but are no longer known to gossip. A leader that has just
-    /// started knows no failed member, and keeps such a node while a lock holder may rely on the TTL of its session.
-    /// </summary>
+    /// <summary>Returns the nodes that have a <c>serfHealth</c> check but are no longer known to gossip.</summary>
     private IEnumerable<string> Unknown(ImmutableArray<SerfMember> members)
     {
         var (names, state) = (Names(members), store.View());
         return from check in state.ChecksInState(null, HealthStatus.Any, peer: "").Value
             where check.CheckID == MemberRegistration.SerfHealth && !names.Contains(check.Node)
-            where check.Status != HealthStatus.Critical || !state.HasTtlOnlySession(check.Node)
             select check.Node;
     }
 

@@ -17,6 +17,8 @@ internal static class MemberRegistration
     public const string SerfHealth = "serfHealth";
     public const string ServiceName = "consul";
 
+    private const string FailedOutput = "Agent not live or unreachable";
+
     /// <summary>Whether a member belongs in the catalog: it is an agent of this datacenter.</summary>
     public static bool IsAgentInDatacenter(SerfMember member, string datacenter) =>
         member.Tags.GetValueOrDefault("role") is MemberRoles.Server or MemberRoles.Client
@@ -104,6 +106,20 @@ internal static class MemberRegistration
         return Critical(member, datacenter);
     }
 
+    /// <summary>Marks a node that gossip does not know as critical. Returns null if it is missing or already critical.</summary>
+    public static RegisterRequest? Lost(StateView snapshot, string name, string datacenter) =>
+        snapshot.FindNodeByName(name, peer: "") is { } node && FindSerfHealth(snapshot, name) != HealthStatus.Critical
+            ? new RegisterRequest
+            {
+                Datacenter = datacenter,
+                ID = node.ID,
+                Node = node.Name,
+                Address = node.Address,
+                SkipNodeUpdate = true,
+                Check = CreateCheck(node.Name, HealthStatus.Critical, FailedOutput),
+            }
+            : null;
+
     /// <summary>Removes the node of a member that left or was reaped.</summary>
     public static DeregisterRequest? Gone(StateView snapshot, string member, string datacenter) =>
         snapshot.FindNodeByName(member, peer: "") is null
@@ -111,7 +127,7 @@ internal static class MemberRegistration
             : new DeregisterRequest { Datacenter = datacenter, Node = member };
 
     private static RegisterRequest Critical(SerfMember member, string datacenter) =>
-        Registration(member, datacenter, HealthStatus.Critical, "Agent not live or unreachable") with
+        Registration(member, datacenter, HealthStatus.Critical, FailedOutput) with
         {
             Service = null,
             SkipNodeUpdate = true,
@@ -131,16 +147,19 @@ internal static class MemberRegistration
                     ? new SortedList<string, string>(StringComparer.Ordinal) { ["consul-version"] = version }
                     : null,
             Service = member.Tags.GetValueOrDefault("role") == MemberRoles.Server ? Service(member, version) : null,
-            Check = new HealthCheck
-            {
-                Node = member.Name,
-                CheckID = SerfHealth,
-                Name = "Serf Health Status",
-                Status = status,
-                Output = output,
-            },
+            Check = CreateCheck(member.Name, status, output),
         };
     }
+
+    private static HealthCheck CreateCheck(string node, string status, string output) =>
+        new()
+        {
+            Node = node,
+            CheckID = SerfHealth,
+            Name = "Serf Health Status",
+            Status = status,
+            Output = output,
+        };
 
     private static NodeService Service(SerfMember member, string version)
     {

@@ -44,7 +44,7 @@ class Job:
                 cwd=self.directory,
                 stderr=errors,
                 start_new_session=True,
-                preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL),
+                preexec_fn=lambda: [signal.signal(it, signal.SIG_DFL) for it in (signal.SIGHUP, signal.SIGQUIT)],
             )
         wait_until((self.directory / "pids").exists, "the program runs")
         self.program, self.shell = map(int, self.read("pids").split())
@@ -65,6 +65,7 @@ STOPS = {
     "group": lambda job: os.killpg(job.lock.pid, signal.SIGTERM),
     "shell": lambda job: os.kill(job.shell, signal.SIGTERM),
     "hangup": lambda job: job.lock.send_signal(signal.SIGHUP),
+    "quit": lambda job: job.lock.send_signal(signal.SIGQUIT),
 }
 
 

@@ -36,14 +36,14 @@ public sealed class FailedWriteTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Silent_connection_is_reset_when_its_last_write_fails()
+    public async Task Silent_connection_is_reset_when_a_write_fails_although_another_write_waits()
     {
-        var (first, second) = (BeginWrite(), BeginWrite());
+        var giveUp = BeginWrite();
+        BeginWrite();
         _clock.Advance(Second);
+        Assert.False(_isReset, "Both writes may still succeed.");
 
-        await first();
-        Assert.False(_isReset, "The second write may still succeed.");
-        await second();
+        await giveUp();
         Assert.Equal((true, false), (_isReset, _client.IsOpen));
     }
 

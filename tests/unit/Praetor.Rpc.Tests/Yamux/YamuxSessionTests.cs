@@ -1,6 +1,5 @@
 using System.IO.Pipelines;
 using Praetor.Foundation.Limits;
-using Praetor.Model.Operations;
 using Praetor.Rpc.Yamux;
 using Xunit;
 
