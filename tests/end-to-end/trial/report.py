@@ -10,7 +10,9 @@ from events import read_events, result_path
 events = read_events()
 finish = next(it.time for it in events if it.kind == "finish")
 events = [it for it in events if it.time <= finish]
-journals = {it.name.split("-")[0]: it.read_text(errors="replace") for it in result_path("").glob("*-journal.log")}
+journals = {
+    it.name.removesuffix("-journal.log"): it.read_text(errors="replace") for it in result_path("").glob("*-journal.log")
+}
 last_lines = "\n".join(result_path("steps.log").read_text().splitlines()[-15:])
 checks = {
     "All steps were completed": [last_lines for it in events if it.kind == "abort"],
