@@ -135,6 +135,12 @@ internal sealed class SnapshotHandlers(
                 );
             }
 
+            // The client decides how long the upload takes, and its token may have been deleted meanwhile.
+            if ((await AuthorizeAsync(request, cancellationToken)).Error is { } revoked)
+            {
+                return revoked;
+            }
+
             if (!request.PraetorForce && ValidateOrigin(snapshot) is { } foreign)
             {
                 return foreign;

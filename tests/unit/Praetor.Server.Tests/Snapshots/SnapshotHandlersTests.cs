@@ -1,5 +1,8 @@
+using System.Buffers;
+using System.IO.Pipelines;
 using System.Text;
 using Praetor.Foundation.Archives;
+using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
@@ -50,6 +53,45 @@ public sealed class SnapshotHandlersTests
         await PutAsync(server, "later", "1");
         var later = await server.CallAsync(KvMethods.Get, new KeyRequest { Key = "later" });
         Assert.True(later.Index > 433);
+    }
+
+    /// <summary>Bug: a stolen token held back the end of its upload, and then undid its own deletion.</summary>
+    [Fact]
+    public async Task Token_that_is_deleted_during_the_upload_restores_nothing()
+    {
+        const string Management = "11111111-2222-4333-8444-555555555555";
+        await using var server = await RunningServer.StartAsync(
+            RunningServer.Settings with
+            {
+                Acl = new()
+                {
+                    Enabled = true,
+                    DefaultPolicy = "deny",
+                    InitialManagement = Management,
+                },
+            }
+        );
+        var wanted = new AclToken { Policies = [new() { Name = "global-management" }] };
+        var stolen = await server.CallAsync(AclMethods.TokenSet, new() { Token = Management, AclToken = wanted });
+        var archive = await server.SaveAsync(Management);
+        var upload = new Pipe(new PipeOptions(pauseWriterThreshold: 1, resumeWriterThreshold: 1));
+        var restore = server.Snapshots.RestoreAsync(
+            Restore with
+            {
+                Token = stolen.SecretID,
+            },
+            upload.Reader.AsStream(),
+            default
+        );
+
+        // The write completes when the server has authorized the request and read the bytes.
+        await upload.Writer.WriteAsync(archive.AsMemory(..100));
+        await server.CallAsync(AclMethods.TokenDelete, new() { Token = Management, TokenID = stolen.AccessorID });
+        upload.Writer.Write(archive.AsSpan(100));
+        await upload.Writer.CompleteAsync();
+
+        Assert.Equal("ACL not found", (await restore)?.Text);
+        Assert.NotNull((await server.Tokens.ResolveAsync(stolen.SecretID, default)).Error);
     }
 
     [Fact]
