@@ -85,8 +85,8 @@ public sealed partial record RepairedNode
     public string Address { get; init; } = "";
 
     /// <summary>
-    /// Whether the agent is still running. The leader then only checks the request, and returns an empty agent token
-    /// instead of a new token.
+    /// Whether the agent is still running. The leader then only checks the request. If the node needs a new agent token,
+    /// the reply is empty.
     /// </summary>
     public bool IsDryRun { get; init; }
 }

@@ -45,12 +45,13 @@ internal sealed partial class MachineHandlers
             return reply;
         }
 
-        return (await JoinAsync(request)).TryGet(out var joined, out var error)
-            ? reply with
-            {
-                AgentToken = joined.AgentToken,
-            }
-            : error;
+        if (!(await JoinAsync(request)).TryGet(out var joined, out var error))
+        {
+            return error;
+        }
+
+        // A dry run does not use up the join token and leaves no trace, so it must not reveal the gossip keys.
+        return node.IsDryRun ? new Admission() : reply with { AgentToken = joined.AgentToken };
     }
 
     /// <summary>A clone has the valid token of its original, and would otherwise seem to need no repair.</summary>

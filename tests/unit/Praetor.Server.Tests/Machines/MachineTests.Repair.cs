@@ -62,9 +62,12 @@ public sealed partial class MachineTests
     }
 
     [Fact]
-    public async Task Dry_run_of_a_repair_reserves_no_name()
+    public async Task Dry_run_of_a_repair_reserves_no_name_and_reveals_no_secret()
     {
-        Assert.Empty((await RepairAsync(ForClients, "web", new() { IsDryRun = true })).Value.AgentToken);
+        var reply = (await RepairAsync(ForClients, "web", new() { IsDryRun = true })).Value;
+
+        Assert.Equal(("", ""), (reply.AgentToken, reply.GossipKey));
+        Assert.Empty(reply.GossipKeys ?? []);
         Assert.Null((await JoinAsync(ForClients, "web")).Error);
     }
 
