@@ -73,12 +73,12 @@ internal sealed class TokenWriter(
 
     /// <summary>
     /// Returns the local token that <c>auto_config</c> gives a node, which has only the node identity. The accessor ID
-    /// is derived from the node name, so repeated requests return the same token and cannot fill the state store. The
-    /// caller must validate the name.
+    /// is derived from the node name, so repeated requests return the same token and cannot fill the state store. Each
+    /// spelling of a name has its own token, because ACL rules match one spelling. The caller must validate the name.
     /// </summary>
     public async ValueTask<RpcResult<AclToken>> EnsureNodeTokenAsync(string node, CancellationToken cancellationToken)
     {
-        var accessor = UuidText.Derive($"auto-config/{settings.Datacenter}/{NameCase.Lower(node)}");
+        var accessor = UuidText.Derive($"auto-config/{settings.Datacenter}/{node}");
         var wanted = new AclToken
         {
             Description = $"Auto Config Token for Node {GoQuote.Quote(node)}",

@@ -96,6 +96,17 @@ public sealed class AutoConfigTests : IAsyncLifetime
         Assert.NotNull((await _server.TryAsync(AutoConfigMethods.Sign, own with { CSR = Request("b").CSR })).Error);
     }
 
+    /// <summary>Bug: after a request for <c>B1</c>, the node <c>b1</c> got a token whose rules did not match it.</summary>
+    [Fact]
+    public async Task Each_spelling_of_a_node_name_gets_its_own_token()
+    {
+        var upper = await SecretAsync("A.example");
+        var lower = await SecretAsync("a.example");
+
+        Assert.NotEqual(upper, lower);
+        Assert.Equal((upper, lower), (await SecretAsync("A.example"), await SecretAsync("a.example")));
+    }
+
     [Fact]
     public async Task Token_that_an_operator_has_given_more_permissions_is_not_handed_out()
     {
@@ -161,6 +172,6 @@ public sealed class AutoConfigTests : IAsyncLifetime
             CSR = RequestFor($"spiffe://unknown/agent/client/dc/dc1/id/{node}").CSR,
         };
 
-    private async Task<string> SecretAsync() =>
-        (await _server.CallAsync(AutoConfigMethods.InitialConfiguration, Request("a.example"))).Config.ACL.Tokens.Agent;
+    private async Task<string> SecretAsync(string node = "a.example") =>
+        (await _server.CallAsync(AutoConfigMethods.InitialConfiguration, Request(node))).Config.ACL.Tokens.Agent;
 }
