@@ -76,6 +76,7 @@ internal sealed record HostSystem
     /// <summary>Creates a directory that only its owner can enter, or restricts an existing one.</summary>
     public void CreatePrivateDirectory(string path)
     {
+        CreatePublicDirectory(new DirectoryInfo(Root + path));
         var directory = Directory.CreateDirectory(Root + path);
         if (!OperatingSystem.IsWindows())
         {
@@ -114,13 +115,20 @@ internal sealed record HostSystem
 
     private void Write(string path, string text, UnixFileMode mode)
     {
-        // A resolver reads its directory as its own user, so root's umask must not make a new directory unreadable.
-        if (new FileInfo(Root + path).Directory is { Exists: false } directory && !OperatingSystem.IsWindows())
-        {
-            directory.Create();
-            directory.UnixFileMode = Public | Searchable;
-        }
-
+        CreatePublicDirectory(new FileInfo(Root + path).Directory);
         WholeFile.Write(Root + path, text, mode, SyncFile);
+    }
+
+    /// <summary>
+    /// Creates a directory and its parents with mode 0755, if they are missing. Root's umask could make them unreadable
+    /// for a resolver, or let any user replace the files that units read.
+    /// </summary>
+    private static void CreatePublicDirectory(DirectoryInfo? directory)
+    {
+        if (directory is { Exists: false } && !OperatingSystem.IsWindows())
+        {
+            CreatePublicDirectory(directory.Parent);
+            Directory.CreateDirectory(directory.FullName, Public | Searchable).UnixFileMode = Public | Searchable;
+        }
     }
 }

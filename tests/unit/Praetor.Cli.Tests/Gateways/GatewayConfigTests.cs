@@ -103,6 +103,27 @@ public sealed class GatewayConfigTests : IDisposable
         Assert.DoesNotContain("the secret", string.Concat(_agent.Entries.Values), StringComparison.Ordinal);
     }
 
+    /// <summary>
+    /// Bug: with umask 0, any user could replace the units' environment files. All tests share one umask, so the
+    /// inherited set-group-ID bit stands in for it.
+    /// </summary>
+    [Fact]
+    public void Mode_of_a_new_parent_directory_does_not_depend_on_the_environment()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        using var host = new TestHost();
+        var etc = Directory.CreateDirectory($"{host.System.Root}/etc");
+        etc.UnixFileMode |= UnixFileMode.SetGroup;
+
+        new CertificateFile(host.System, "edge").Write(new() { Chain = "chain", Key = "key" });
+
+        Assert.Equal((UnixFileMode)0b111_101_101, File.GetUnixFileMode($"{etc.FullName}/consul-proxy"));
+    }
+
     [Fact]
     public void Private_key_is_below_a_directory_that_only_its_owner_can_enter()
     {
