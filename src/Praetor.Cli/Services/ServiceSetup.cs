@@ -162,6 +162,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         RequireOwn(found with { Token = null });
         var registration =
             found.Registration ?? throw new CommandException($"There is no service {id} on {found.Node}.");
+        RequireTokenOwner(found, registration);
         var existing = await ReadInstanceAsync(registration, cancellationToken);
         var before = NewService.FromRegistered(registration, existing.Sidecar);
         var service = change.ApplyTo(before);
@@ -204,6 +205,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     )
     {
         RequireOwn(found);
+        RequireTokenOwner(found, registration);
         var existing = await ReadInstanceAsync(registration, cancellationToken);
         var hasProxy = existing.Sidecar is not null || kind == SetupKind.Gateway;
         var differences = wanted
@@ -251,6 +253,21 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         if (actual != kind)
         {
             throw new CommandException($"{id} is a {actual.Noun}. Use `{actual.Command}` instead.");
+        }
+    }
+
+    /// <summary>Any service can register an unused ID, and must not get the token that was created for that ID.</summary>
+    private void RequireTokenOwner(Parts found, AgentService registration)
+    {
+        if (
+            kind == SetupKind.Service
+            && (found.SuppliedToken ?? found.Token)?.ServiceIdentities is [var first, ..] identities
+            && !identities.Any(it => it.ServiceName == registration.Service)
+        )
+        {
+            throw new CommandException(
+                $"The ACL token is for the service {first.ServiceName}, but {id} is registered as the service {Columns.Printable(registration.Service)}. Use the token of that service, or first run `praetor services deregister -id {id}`."
+            );
         }
     }
 

@@ -276,6 +276,23 @@ public sealed class ServiceSetupTests : IDisposable
         Assert.Same(fromFile, _agent.Registration);
     }
 
+    /// <summary>Bug: the update stored the token of <c>web</c> in the registration of another service.</summary>
+    [Fact]
+    public async Task Other_service_that_has_registered_the_ID_does_not_get_its_token()
+    {
+        await CliRun.RunAsync(["services", "token", "web", "-node", "c1"], network: _agent);
+        var other = _agent.Registration = JsonNode.Parse(
+            """{"ID": "web", "Name": "evil", "Meta": {"praetor-services-add": "true"} }"""
+        );
+
+        var update = await Assert.ThrowsAsync<CommandException>(() => UpdateAsync(new() { Port = 1 }));
+        var add = await Assert.ThrowsAsync<CommandException>(AddAsync);
+
+        Assert.Contains("web is registered as the service evil", update.Message, StringComparison.Ordinal);
+        Assert.StartsWith(update.Message, add.Message, StringComparison.Ordinal);
+        Assert.Same(other, _agent.Registration);
+    }
+
     [Fact]
     public async Task Gateway_is_not_changed_or_removed_as_a_service()
     {
@@ -440,7 +457,7 @@ public sealed class ServiceSetupTests : IDisposable
                 services["web-sidecar-proxy"] = sidecar.DeepClone();
             }
 
-            service["Service"] = "web";
+            service["Service"] = $"{service["Name"] ?? "web"}";
             Array.ForEach(["Name", "Token", "Connect", "Check"], key => service.Remove(key));
             return services.ToJsonString();
         }
