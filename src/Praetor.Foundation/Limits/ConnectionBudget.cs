@@ -7,7 +7,7 @@ namespace Praetor.Foundation.Limits;
 /// Thread-safe.
 /// </summary>
 /// <remarks>
-/// A connection cannot be asked to wait or to retry, because it has no token yet and its bytes have already arrived.
+/// A connection cannot be asked to retry, because it has no token yet and its bytes have already arrived.
 /// Rejecting the connection that asks last would let an attacker who came first lock out all other clients.
 /// </remarks>
 /// <param name="getLimit">Returns the bytes that all connections may hold now. It must take no lock.</param>
@@ -46,6 +46,10 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
 
     /// <summary>How many connections have been opened. It serves as the clock for the age of a charge.</summary>
     internal long OpenedCount { get; private set; }
+
+    /// <summary>False while the budget is exceeded because closed connections have not freed their memory.</summary>
+    internal bool HasRoom =>
+        Volatile.Read(ref _closing) is var closing && (closing == 0 || Held + closing <= getLimit());
 
     /// <summary>Registers a connection. The caller disposes the result when the connection's memory is free.</summary>
     /// <param name="close">
@@ -130,34 +134,32 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
 
     internal void Count(long bytes) => Interlocked.Add(ref _held, bytes);
 
-    /// <summary>
-    /// While more than half of the budget is in use, lets one costly connection read for each round of the thread pool.
+    /// <summary>Waits until the budget has room.</summary>
+    /// <param name="isThrottled">
+    /// While more than half of the budget is in use, only one such connection reads in each round of the thread pool.
     /// Their new streams would otherwise fill the pool's queue, and each step of a session renewal would wait there.
-    /// </summary>
-    internal async ValueTask WaitToReadAsync(CancellationToken closed)
+    /// </param>
+    internal async ValueTask WaitToReadAsync(bool isThrottled, CancellationToken closed)
     {
-        if (Held > getLimit() / 2)
+        if (isThrottled && Held > getLimit() / 2)
         {
             await _reader.AcquireAsync(closed);
             await Task.Yield();
             _reader.Release();
         }
 
-        await WaitForClosedAsync(closed);
+        if (!HasRoom)
+        {
+            await WaitForClosedAsync(closed);
+        }
     }
 
-    /// <summary>Waits while the budget is exceeded only because closed connections have not freed their memory.</summary>
     private async ValueTask WaitForClosedAsync(CancellationToken cancellationToken)
     {
-        if (Held + Volatile.Read(ref _closing) <= getLimit())
-        {
-            return;
-        }
-
         Task closed;
         lock (_gate)
         {
-            if (_closing == 0)
+            if (HasRoom)
             {
                 return;
             }
@@ -182,7 +184,7 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
             }
 
             _closing -= charge.Freeze();
-            if (_closing == 0 || Held + _closing <= getLimit())
+            if (HasRoom)
             {
                 _closed?.SetResult();
                 _closed = null;

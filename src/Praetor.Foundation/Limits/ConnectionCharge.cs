@@ -68,19 +68,27 @@ public sealed class ConnectionCharge : IDisposable
     public void EndPromise(int bytes) => _budget.EndPromise(bytes);
 
     /// <summary>
-    /// Slows down a costly connection while the budget is short. A connection with only a few ordinary requests, such as
-    /// session renewals, never waits.
+    /// Waits before the connection takes in more bytes, while the budget has no room. A connection that holds nothing
+    /// never waits.
     /// </summary>
-    internal async ValueTask WaitForRoomAsync()
+    /// <param name="hasNewRequests">
+    /// Whether the bytes add streams or headers. A costly connection then also waits while the budget is half full.
+    /// </param>
+    /// <exception cref="ConnectionClosedException">The budget has closed the connection.</exception>
+    public ValueTask WaitForRoomAsync(bool hasNewRequests)
     {
-        if (IsClosed || Bytes < ConnectionBudget.CostStep)
-        {
-            return;
-        }
+        var isThrottled = hasNewRequests && Bytes >= ConnectionBudget.CostStep;
+        return IsClosed || isThrottled || (Bytes > 0 && !_budget.HasRoom) ? WaitAsync(isThrottled) : default;
+    }
 
+    private async ValueTask WaitAsync(bool isThrottled)
+    {
         try
         {
-            await _budget.WaitToReadAsync(_closed.Token);
+            if (!IsClosed)
+            {
+                await _budget.WaitToReadAsync(isThrottled, _closed.Token);
+            }
         }
         catch (OperationCanceledException)
         {
@@ -91,6 +99,7 @@ public sealed class ConnectionCharge : IDisposable
         {
             // The thread that has closed this connection may hold the locks of another connection.
             await Task.Yield();
+            throw new ConnectionClosedException();
         }
     }
 

@@ -36,6 +36,15 @@ public static class SizeLimits
         /// </summary>
         public const int DecodedBodyBytes = 256 * MiB;
 
+        /// <summary>The header lines of a request to the HTTP API. A request with more lines gets status 431.</summary>
+        public const int HeaderLines = 1000;
+
+        /// <summary>
+        /// The trailers of a request to the HTTP API, to a gRPC port, or over HTTP/1.1 to the built-in proxy. Larger
+        /// trailers close the connection, in HTTP/1.1 after status 400.
+        /// </summary>
+        public const int TrailerBytes = 4 * KiB;
+
         /// <summary>A request from an agent to a server.</summary>
         public const int RpcBytes = 64 * MiB;
 

@@ -20,8 +20,8 @@ internal sealed class HpackSizes
     private const int StaticCount = 61;
     private const int StaticLengthMax = 32;
 
-    // A header is a UTF-16 string. Kestrel makes a second copy of cookies and of the path.
-    private const int CopiesOfHeader = 4;
+    /// <summary>A header is a UTF-16 string. Kestrel makes a second copy of cookies and of the path.</summary>
+    public const int CopiesOfHeader = 4;
 
     // Far beyond any limit on headers, and small enough that no sum overflows.
     private const int NumberMax = 1 << 28;

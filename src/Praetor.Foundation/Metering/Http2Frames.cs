@@ -15,6 +15,7 @@ internal sealed class Http2Frames(int prefaceLength)
     private const byte ContinuationType = 9;
 
     private const byte EndStreamFlag = 0x01;
+    private const byte EndHeadersFlag = 0x04;
     private const byte PaddedFlag = 0x08;
     private const byte PriorityFlag = 0x20;
     private const int PriorityLength = 5;
@@ -32,6 +33,8 @@ internal sealed class Http2Frames(int prefaceLength)
     public bool IsReset => Type == ResetType;
 
     public bool EndsStream => Type is DataType or HeadersType && HasFlag(EndStreamFlag);
+
+    public bool EndsHeaders => Type is HeadersType or ContinuationType && HasFlag(EndHeadersFlag);
 
     /// <summary>Whether the last read has reached the end of the frame.</summary>
     public bool IsComplete => _headerLength == HeaderLength && _payloadRead == PayloadLength;

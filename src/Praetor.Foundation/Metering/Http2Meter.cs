@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using System.Runtime.CompilerServices;
 using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Metering;
@@ -11,28 +10,21 @@ namespace Praetor.Foundation.Metering;
 /// </summary>
 /// <remarks>
 /// The application cannot do this. Header compression expands one byte to thousands, and Kestrel also keeps streams
-/// that never reach a handler or whose handler has returned. The meter only observes frames, and changes no byte.
+/// that never reach a handler or whose handler has returned.
 /// </remarks>
-public sealed class Http2Meter : PipeReader, IDuplexPipe
+public sealed class Http2Meter : ConnectionMeter, IDuplexPipe
 {
-    private readonly PipeReader _input;
-    private readonly ConnectionCharge _charge;
     private readonly Http2Streams _streams;
-    private ReadOnlySequence<byte> _buffer;
 
-    // How many bytes at the start of the next buffer have been observed.
-    private long _observedLength;
-
-    // Whether Kestrel is processing a buffer, and whether it was processing the same buffer at the previous tick.
+    // Whether a buffer is being processed, and whether the same buffer was being processed at the previous tick.
     private volatile bool _isProcessing;
     private volatile bool _isStalled;
 
     /// <param name="streamBytes">The cost of an open stream with ordinary headers.</param>
     /// <param name="streamsMax">Kestrel's limit of concurrent streams on one connection.</param>
     public Http2Meter(IDuplexPipe transport, ConnectionCharge charge, long streamBytes, int streamsMax)
+        : base(transport.Input, charge)
     {
-        _input = transport.Input;
-        _charge = charge;
         _streams = new Http2Streams(charge, streamBytes, streamsMax);
         Output = new MeteredOutput(transport.Output, charge, _streams);
     }
@@ -40,6 +32,12 @@ public sealed class Http2Meter : PipeReader, IDuplexPipe
     public PipeReader Input => this;
 
     public PipeWriter Output { get; }
+
+    /// <summary>
+    /// Whether trailers may exceed <see cref="SizeLimits.Requests.TrailerBytes"/>, as in a proxy that passes them on.
+    /// They are charged like headers in any case.
+    /// </summary>
+    public bool AllowsLargeTrailers { get; init; }
 
     /// <summary>
     /// Stops charging for one stream until <see cref="EndLease"/>, because the lease of its request includes
@@ -61,50 +59,19 @@ public sealed class Http2Meter : PipeReader, IDuplexPipe
         _isStalled = _isProcessing;
     }
 
-    /// <exception cref="IOException">The budget has closed the connection.</exception>
-    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
-    {
-        var read = await _input.ReadAsync(cancellationToken);
-        _buffer = read.Buffer;
-        var hasGrown = _streams.ObserveReceived(_buffer.Slice(_observedLength));
-        _observedLength = _buffer.Length;
-        if (hasGrown)
-        {
-            await _charge.WaitForRoomAsync();
-        }
-
-        if (_charge.IsClosed)
-        {
-            AdvanceTo(_buffer.End);
-            throw new IOException("the connection was closed to free its memory");
-        }
-
-        _isProcessing = true;
-        return read;
-    }
-
-    /// <summary>Always false, so that no byte passes without a charge.</summary>
-    public override bool TryRead(out ReadResult result)
-    {
-        result = default;
-        return false;
-    }
-
-    public override void AdvanceTo(SequencePosition consumed) => AdvanceTo(consumed, consumed);
-
     public override void AdvanceTo(SequencePosition consumed, SequencePosition examined)
     {
-        _observedLength = _buffer.Slice(consumed).Length;
-        _buffer = default;
         _isProcessing = false;
         _isStalled = false;
-        _input.AdvanceTo(consumed, examined);
+        base.AdvanceTo(consumed, examined);
     }
 
-    public override void CancelPendingRead() => _input.CancelPendingRead();
-
-    public override void Complete(Exception? exception = null) => _input.Complete(exception);
-
-    public override ValueTask CompleteAsync(Exception? exception = null) => _input.CompleteAsync(exception);
+    protected override (long Length, bool HasGrown) Observe(ReadOnlySequence<byte> bytes)
+    {
+        _isProcessing = true;
+        var hasGrown = _streams.ObserveReceived(bytes);
+        return _streams.HasLargeTrailers && !AllowsLargeTrailers
+            ? throw new TrailersTooLargeException()
+            : (bytes.Length, hasGrown);
+    }
 }

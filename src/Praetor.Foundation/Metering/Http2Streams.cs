@@ -40,6 +40,16 @@ internal sealed class Http2Streams(ConnectionCharge charge, long streamBytes, in
     private long _extraHeaderBytes;
     private long _chargedBytes;
 
+    // Whether the current header block has opened its stream. Every other block holds trailers.
+    private bool _isHead;
+    private long _trailerBytes;
+
+    /// <summary>
+    /// Whether the trailers of a request have exceeded their limit. As in RFC 9113, section 6.5.2, each field counts
+    /// with 32 more bytes. Text in Huffman code counts with the greatest length that it can have.
+    /// </summary>
+    public bool HasLargeTrailers { get; private set; }
+
     /// <summary>Takes the next bytes from the client, and returns whether the charge has grown.</summary>
     public bool ObserveReceived(ReadOnlySequence<byte> buffer)
     {
@@ -116,9 +126,11 @@ internal sealed class Http2Streams(ConnectionCharge charge, long streamBytes, in
             _open[id] = default;
             _openCountPeak = Math.Max(_openCountPeak, _open.Count);
             _hpack.BeginRequest();
+            _isHead = true;
         }
 
         var headerBytes = _hpack.Read(headerBlock);
+        CountTrailersLocked(headerBytes);
         if (_received is { IsReset: true, IsComplete: true })
         {
             CloseLocked(id, _reset, _reset);
@@ -136,6 +148,17 @@ internal sealed class Http2Streams(ConnectionCharge charge, long streamBytes, in
         {
             // These are the trailers of a request whose response has ended.
             _draining.Add(headerBytes);
+        }
+    }
+
+    private void CountTrailersLocked(long headerBytes)
+    {
+        _trailerBytes += _isHead ? 0 : headerBytes;
+        HasLargeTrailers |= _trailerBytes > HpackSizes.CopiesOfHeader * SizeLimits.Requests.TrailerBytes;
+        if (_received is { EndsHeaders: true, IsComplete: true })
+        {
+            _isHead = false;
+            _trailerBytes = 0;
         }
     }
 

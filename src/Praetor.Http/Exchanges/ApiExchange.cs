@@ -145,7 +145,10 @@ internal sealed partial class ApiExchange : IDisposable
             _http2Meter = features.Get<Http2Meter>();
         }
 
-        _http1Meter?.BeginRequest(_hasEnded ??= () => _request.RawTarget is null);
+        _http1Meter?.BeginRequest(
+            _request.Headers.TransferEncoding.Count > 0,
+            _hasEnded ??= () => _request.RawTarget is null
+        );
         _aborted = null;
         PathRest = default;
         Route = null;

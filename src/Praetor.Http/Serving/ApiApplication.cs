@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Primitives;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Metering;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.Model.Rpc;
@@ -74,11 +75,12 @@ internal sealed partial class ApiApplication(
             when (closed
                     is ConnectionResetException
                         or ConnectionAbortedException
+                        or ConnectionClosedException
                         or { InnerException: ConnectionAbortedException }
             )
         {
-            // The client disconnected during its upload, does not read the response, or has timed out. Abort, so that
-            // Kestrel does not read the rest of the body.
+            // The client disconnected during its upload, does not read the response, has timed out, or holds too much
+            // memory. Abort, so that Kestrel does not read the rest of the body.
             context.Abort();
         }
         catch (OperationCanceledException) when (context.Aborted.IsCancellationRequested)
@@ -88,6 +90,11 @@ internal sealed partial class ApiApplication(
         catch (BadHttpRequestException bad)
         {
             await RejectAsync(context, bad.StatusCode, ToError(bad));
+        }
+        catch (TrailersTooLargeException large)
+        {
+            context.CloseAfterResponse();
+            await RejectAsync(context, StatusCodes.Status400BadRequest, RpcError.Invalid(large.Message));
         }
         catch (Exception unexpected)
         {

@@ -128,12 +128,12 @@ public sealed class HttpServer : IAsyncDisposable
         options.Limits.Http2.MaxStreamsPerConnection = StreamsMax;
         // Each route limits its own body, because the limits differ and the errors must match Consul's.
         options.Limits.MaxRequestBodySize = null;
-        // Go limits the size of all headers and not their number.
         var headersMax = settings.HeaderBytesMax + HeaderSlack;
         options.Limits.MaxRequestBufferSize = Math.Max(headersMax, 1024 * 1024);
         options.Limits.MaxRequestLineSize = headersMax;
         options.Limits.MaxRequestHeadersTotalSize = headersMax;
-        options.Limits.MaxRequestHeaderCount = 10_000;
+        // Go has no such limit, but Kestrel's cost for a repeated header name grows with the square of the number.
+        options.Limits.MaxRequestHeaderCount = SizeLimits.Requests.HeaderLines;
         // Disconnect a client that does not finish its request or read its response. A blocking query is not affected,
         // because nothing is sent while it waits.
         options.Limits.MinRequestBodyDataRate = BodyRateMin;

@@ -47,7 +47,10 @@ internal sealed class HandedConnection : DefaultConnectionContext
     {
         if (isHttp2)
         {
-            Transport = new Http2Meter(Transport, charge, MemoryCosts.ProxiedRequest, HttpServer.StreamsMax);
+            Transport = new Http2Meter(Transport, charge, MemoryCosts.ProxiedRequest, HttpServer.StreamsMax)
+            {
+                AllowsLargeTrailers = true,
+            };
             Features.Set<IMemoryPoolFeature>(new PoolFeature(pool));
         }
         else
@@ -62,6 +65,7 @@ internal sealed class HandedConnection : DefaultConnectionContext
         if (Transport is Http1Meter meter)
         {
             meter.BeginRequest(
+                isChunked: context.Request.Headers.TransferEncoding.Count > 0,
                 _hasRequestEnded ??= DetectEnd(context.Features.GetRequiredFeature<IHttpRequestFeature>())
             );
         }

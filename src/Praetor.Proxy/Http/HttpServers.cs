@@ -61,7 +61,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         // Only outbound listeners accept HTTP/1.0, in which nginx sends a POST without a length.
         var reader = downstream.IsInbound ? input.Reader : new FirstRequestReader(input.Reader, encodesTarget: false);
         var handed = new HandedConnection(downstream, reader, handler);
-        var reading = ReadAsync(downstream.Connection.Stream, input.Writer, handed);
+        var reading = ReadAsync(downstream.Connection.Stream, input.Writer, handed, charge);
         try
         {
             var key = (IsHttp2: await BeginsHttp2Async(input.Reader, downstream.Retired), HeadersKiB: headersKiB);
@@ -128,7 +128,12 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     }
 
     /// <summary>Reads ahead of Kestrel, to detect a client that disconnects while it waits for a response.</summary>
-    private static async Task ReadAsync(Stream stream, PipeWriter pipe, HandedConnection handed)
+    private static async Task ReadAsync(
+        Stream stream,
+        PipeWriter pipe,
+        HandedConnection handed,
+        ConnectionCharge charge
+    )
     {
         var hasHalfClosed = false;
         try
@@ -137,6 +142,9 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
             {
                 // An empty read completes when bytes have arrived, so an idle connection holds no buffer.
                 _ = await stream.ReadAsync(Memory<byte>.Empty, CancellationToken.None);
+
+                // Without this wait, each connection would fill its pipe while the meter holds Kestrel back.
+                await charge.WaitForRoomAsync(hasNewRequests: false);
                 var count = await stream.ReadAsync(pipe.GetMemory(), CancellationToken.None);
                 if (count == 0)
                 {

@@ -1,18 +1,15 @@
 """Anonymous HTTP/2 clients fill the memory of each kind of listener, and legitimate clients use the same listeners."""
 
 import contextlib
-import socket
-import ssl
 import struct
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 import pytest
 
 from harness import pki
-from harness.acl import ROOT_TOKEN, build_acl_config
+from harness.acl import ROOT_TOKEN
 from harness.http2 import (
     DATA,
     END_HEADERS,
@@ -26,17 +23,26 @@ from harness.http2 import (
     encode_literal,
     read_frames,
 )
-from harness.mesh import register_sidecar, write_config_entry
-from harness.processes import Process
+from harness.mesh import register_sidecar
 from harness.waiting import run_in_background, wait_until
-from harness.web import serve_http
 from harness.xds import Envoy
-from overload import memory_limits
 from overload.agents import call, read_gauge, read_rejections, start_agent
+from overload.listeners import (
+    CONTINUATION,
+    GATEWAY_PORT,
+    GRPC_PORT,
+    build_config,
+    build_renewal,
+    connect,
+    encode_head,
+    get,
+    start_gateway,
+    start_mesh,
+    start_proxy,
+)
 
-GRPC_PORT, GATEWAY_PORT, UPSTREAM_PORT, METRICS_PORT, APPLICATION_PORT = 8502, 8443, 9000, 9102, 8080
+UPSTREAM_PORT, METRICS_PORT = 9000, 9102
 ATTACK_SECONDS = 8
-CONTINUATION = 9
 NO_WINDOW = encode_frame(SETTINGS, 0, 0, struct.pack(">HI", 4, 0))
 OPEN_WINDOW = encode_frame(SETTINGS, 0, 0) + encode_frame(WINDOW_UPDATE, 0, 0, struct.pack(">I", 1 << 30))
 
@@ -45,42 +51,10 @@ each_attack = pytest.mark.parametrize(
 )
 
 
-def build_config():
-    pki.issue_certificate("root", "root", pki.CA_EXTENSIONS)
-    pki.issue_certificate("agent", "agent", "subjectAltName=DNS:app.test", issuer="root")
-    return {
-        **build_acl_config(),
-        "tls": {"https": pki.build_tls_files("agent")},
-        "ports": {"grpc": GRPC_PORT, "https": pki.HTTPS_PORT},
-        "ui_config": {"enabled": True},
-    }
-
-
 def start_client_agent():
     config = build_config()
     start_agent(0, None, config)
     return start_agent(1, 200, config, role=())
-
-
-def connect(address, port, source="127.0.0.1", protocol="h2"):
-    connection = socket.create_connection((address, port), 10, (source, 0))
-    if port not in (pki.HTTPS_PORT, GATEWAY_PORT):
-        return connection
-    context = ssl.create_default_context(cafile="root.pem")
-    context.set_alpn_protocols([protocol])
-    return context.wrap_socket(connection, server_hostname="app.test")
-
-
-def get(address, port, path="/", headers=""):
-    """Sends an HTTP/1.1 request on a new connection, and returns whether its status is 200."""
-    with contextlib.suppress(OSError), connect(address, port, protocol="http/1.1") as connection:
-        connection.sendall(f"GET {path} HTTP/1.1\r\nHost: app.test\r\n{headers}\r\n".encode())
-        return connection.recv(100).startswith(b"HTTP/1.1 200")
-    return False
-
-
-def encode_head(method, path):
-    return b"\x02" + encode_literal(method) + b"\x87\x01" + encode_literal("app.test") + b"\x04" + encode_literal(path)
 
 
 def encode_attack(load, path, count, cookie_repeats, method="GET", flags=END_HEADERS | END_STREAM):
@@ -121,19 +95,6 @@ def assert_survives(victim, address, port, data, addresses, probe):
     assert all(results), f"other clients are served during the attack, but {results.count(False)} requests failed"
 
 
-def build_renewal(agent):
-    session = wait_until(
-        lambda: agent.manage("PUT", "/v1/session/create", {"TTL": "60s"})["ID"],
-        "the agent's node is registered",
-        retry_on=AssertionError,
-    )
-    token = f"X-Consul-Token: {ROOT_TOKEN}\r\n"
-    return lambda: (
-        call(agent, "PUT", f"/v1/session/renew/{session}").status == 200
-        and get(agent.address, pki.HTTPS_PORT, "/v1/catalog/nodes", token)
-    )
-
-
 @each_attack
 @pytest.mark.parametrize("role", ["server", "client"])
 def test_agent_survives(role, load, addresses):
@@ -154,36 +115,6 @@ def test_grpc_port_survives(load, addresses):
     assert_survives(agent, agent.address, GRPC_PORT, data, addresses, renew)
     register_sidecar(agent, "web", ["db"])
     wait_until(lambda: any(it.startswith("db.") for it in proxy.clusters), "the proxy's stream has stayed open")
-
-
-def start_proxy(agent, mib, *flags):
-    env = {
-        "CONSUL_HTTP_ADDR": f"{agent.address}:8500",
-        "CONSUL_GRPC_ADDR": f"{agent.address}:{GRPC_PORT}",
-        "CONSUL_HTTP_TOKEN": ROOT_TOKEN,
-    }
-    command = [*memory_limits.create_launcher(mib), agent.binary, "connect", "proxy", *flags]
-    return Process("proxy", command, env=env).start()
-
-
-def start_mesh():
-    """Starts an agent and the service `web` with its sidecar."""
-    agent = start_agent(0, None, build_config())
-    serve_http(lambda _: (200, "web"), ("127.0.0.1", APPLICATION_PORT)).socket.listen(1000)
-    write_config_entry(agent, "proxy-defaults", "global", Config={"protocol": "http"})
-    write_config_entry(agent, "service-intentions", "web", Sources=[{"Name": "*", "Action": "allow"}])
-    start_proxy(agent, 1024, "-proxy-id", register_sidecar(agent, "web", Port=APPLICATION_PORT))
-    return agent
-
-
-def start_gateway(agent):
-    files = {"Certificate": Path("agent.pem").read_text(), "PrivateKey": Path("agent.key").read_text()}
-    write_config_entry(agent, "inline-certificate", "site", **files)
-    tls = {"Certificates": [{"Kind": "inline-certificate", "Name": "site"}]}
-    listener = {"Name": "public", "Port": GATEWAY_PORT, "Protocol": "http", "TLS": tls}
-    write_config_entry(agent, "api-gateway", "edge", Listeners=[listener])
-    write_config_entry(agent, "http-route", "all", Parents=[{"Name": "edge"}], Rules=[{"Services": [{"Name": "web"}]}])
-    return start_proxy(agent, 512, "-gateway", "api", "-register", "-service", "edge")
 
 
 def encode_proxy_attack(load):

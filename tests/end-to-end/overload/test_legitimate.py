@@ -155,6 +155,14 @@ def test_parallel_writes_of_vault():
     put_keys(start_agent(1, 1024, build_acl_config(), role=()), 384, 400 << 10, token, threads=128)
 
 
+def test_1000_parallel_writes_of_512_kib():
+    """Ten addresses write values of the largest size, all at the same time."""
+    agent, value = start_agent(0, 2048), os.urandom(512 << 10)
+    assert_all_succeed(
+        lambda n: call(agent, "PUT", f"/v1/kv/{n % 100}", value, source=f"127.9.9.{1 + n % 10}"), range(1000), 1000
+    )
+
+
 def test_export_of_70_mib():
     put_keys(start_agent(0, 1024), 70 * 64, 16 << 10)
     response = call(start_agent(1, 2048, role=()), "GET", "/v1/kv/?recurse")

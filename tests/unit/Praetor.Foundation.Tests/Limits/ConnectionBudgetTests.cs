@@ -56,18 +56,20 @@ public sealed class ConnectionBudgetTests
         Assert.DoesNotContain(cheap, static it => it.IsClosed);
     }
 
+    /// <summary>Bug: only costly connections waited, so thousands of small connections outran the budget.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Costly_connection_waits_until_a_closed_connection_has_ended_or_a_second_has_passed(bool ends)
+    public async Task Connection_waits_until_a_closed_connection_has_ended_or_a_second_has_passed(bool ends)
     {
         var closed = Open("closed", 9 * MiB);
         using var costly = Open("costly", 2 * MiB);
         using var small = Open("small", 50_000);
+        using var free = Open("free", 0);
 
-        var waiting = costly.WaitForRoomAsync().AsTask();
+        var waiting = small.WaitForRoomAsync(hasNewRequests: false).AsTask();
         Assert.False(waiting.IsCompleted);
-        Assert.True(small.WaitForRoomAsync().AsTask().IsCompleted);
+        Assert.True(free.WaitForRoomAsync(hasNewRequests: false).AsTask().IsCompleted);
 
         if (ends)
         {
@@ -87,11 +89,11 @@ public sealed class ConnectionBudgetTests
     {
         using var first = Open("first", 9 * MiB);
         using var second = Open("second", 6 * MiB);
-        var waiting = second.WaitForRoomAsync().AsTask();
+        var waiting = second.WaitForRoomAsync(hasNewRequests: true).AsTask();
 
         using var third = Open("third", 5 * MiB);
 
-        await waiting.WaitAsync(TimeSpan.FromMinutes(1));
+        await Assert.ThrowsAsync<ConnectionClosedException>(() => waiting.WaitAsync(TimeSpan.FromMinutes(1)));
         Assert.Equal(["first", "second"], _closed);
     }
 
@@ -106,7 +108,10 @@ public sealed class ConnectionBudgetTests
         var before = SynchronizationContext.Current;
         SynchronizationContext.SetSynchronizationContext(pool);
 
-        var reads = Enumerable.Range(0, 10).Select(_ => costly.WaitForRoomAsync().AsTask()).ToList();
+        var reads = Enumerable
+            .Range(0, 10)
+            .Select(_ => costly.WaitForRoomAsync(hasNewRequests: true).AsTask())
+            .ToList();
 
         SynchronizationContext.SetSynchronizationContext(before);
         Assert.Equal(queued, pool.QueuedCount);

@@ -14,6 +14,7 @@ public sealed class Http2MeterTests : IDisposable
     private const byte Reset = 3;
     private const byte Continuation = 9;
     private const byte EndStream = 1;
+    private const byte EndHeaders = 4;
     private const byte PaddedWithPriority = 0x28;
     private const int StreamBytes = MemoryCosts.Http2Stream;
 
@@ -61,7 +62,33 @@ public sealed class Http2MeterTests : IDisposable
 
         var requests = Enumerable.Range(1, 250).SelectMany(static n => Frame(Headers, 0, 1 + (2 * n), Repeats));
 
-        await Assert.ThrowsAsync<IOException>(() => ReceiveAsync([.. requests]));
+        await Assert.ThrowsAsync<ConnectionClosedException>(() => ReceiveAsync([.. requests]));
+    }
+
+    [Theory]
+    [InlineData(1, false, false)]
+    [InlineData(2, false, true)]
+    [InlineData(2, true, false)]
+    public async Task Trailers_are_limited_by_their_decoded_size(int cookies, bool allowsLarge, bool isRejected)
+    {
+        var meter = new Http2Meter(_connection, _connection.Charge, StreamBytes, streamsMax: 250)
+        {
+            AllowsLargeTrailers = allowsLarge,
+        };
+        byte[] requests =
+        [
+            .. Preface,
+            .. Frame(Headers, 0, 1, Cookie),
+            .. Frame(Continuation, EndHeaders, 1, Repeats),
+            .. Frame(Headers, EndHeaders, 3, Repeats),
+            .. Frame(Headers, EndHeaders | EndStream, 1, Repeats[..1]),
+            .. Frame(Headers, EndStream, 3, []),
+            .. Frame(Continuation, EndHeaders, 3, Repeats[..cookies]),
+        ];
+
+        var failure = await Record.ExceptionAsync(() => _connection.ReceiveAsync(meter, requests));
+
+        Assert.Equal(isRejected ? typeof(TrailersTooLargeException) : null, failure?.GetType());
     }
 
     /// <summary>Bug: a stream whose response waited for the window was no longer counted.</summary>

@@ -17,11 +17,14 @@ internal sealed class MeteredConnection : IDuplexPipe, IDisposable
 
     public PipeWriter Output => _sent.Writer;
 
+    /// <summary>Lets the client send bytes.</summary>
+    public async Task SendAsync(byte[] bytes) => await _received.Writer.WriteAsync(bytes);
+
     /// <summary>Lets the client send bytes, which Kestrel reads through the meter.</summary>
     /// <param name="isConsumed">False if Kestrel only examines the bytes.</param>
     public async Task ReceiveAsync(PipeReader meter, byte[] bytes, bool isConsumed = true)
     {
-        await _received.Writer.WriteAsync(bytes);
+        await SendAsync(bytes);
         var buffer = (await meter.ReadAsync()).Buffer;
         meter.AdvanceTo(isConsumed ? buffer.End : buffer.Start, buffer.End);
     }

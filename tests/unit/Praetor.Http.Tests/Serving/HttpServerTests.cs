@@ -47,6 +47,33 @@ public sealed class HttpServerTests
         Assert.Equal("HTTP/1.1 200", Encoding.ASCII.GetString(bytes));
     }
 
+    /// <summary>Bug: requests with 9,900 equal header names cost 80 ms each, and deposed a leader.</summary>
+    [Theory]
+    [InlineData(1000, "200")]
+    [InlineData(1001, "431")]
+    public async Task Header_lines_are_limited(int count, string status)
+    {
+        var repeated = string.Concat(Enumerable.Repeat("a:b\r\n", count - 2));
+
+        var response = await SendAsync($"GET /v1/big HTTP/1.1\r\nHost: a\r\nConnection: close\r\n{repeated}\r\n");
+
+        Assert.StartsWith($"HTTP/1.1 {status}", response, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(4000, "^HTTP/1.1 200.*firstHTTP/1.1 200.*second$")]
+    [InlineData(4200, "^HTTP/1.1 400.*more than 4096 bytes of trailers$")]
+    public async Task Large_trailers_fail_the_request_and_close_the_connection(int length, string responses)
+    {
+        var response = await SendAsync(
+            "PUT /v1/echo/first HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n"
+                + $"1\r\nx\r\n0\r\na: {new string('b', length)}\r\n\r\n"
+                + "GET /v1/echo/second HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
+        );
+
+        Assert.Matches(responses, response.ReplaceLineEndings(""));
+    }
+
     [Fact]
     public async Task Too_many_query_parameters_are_rejected_with_the_limit()
     {
@@ -241,6 +268,17 @@ public sealed class HttpServerTests
         Assert.Equal("application/gzip", response.Content.Headers.ContentType?.MediaType);
         Assert.True(response.Headers.TransferEncodingChunked);
         Assert.Equal(sent, await response.Content.ReadAsByteArrayAsync());
+    }
+
+    /// <summary>Sends requests to a new server, and returns all that it sends until it closes the connection.</summary>
+    private static async Task<string> SendAsync(string requests)
+    {
+        await using var server = await RunningServer.StartAsync(Routes);
+        using var client = new TcpClient();
+        await client.ConnectAsync(server.Address);
+        await client.Client.SendAsync(Encoding.ASCII.GetBytes(requests));
+        using var responses = new StreamReader(client.GetStream());
+        return await responses.ReadToEndAsync();
     }
 
     private static async ValueTask CopyAsync(ApiExchange exchange)
