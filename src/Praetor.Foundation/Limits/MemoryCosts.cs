@@ -12,6 +12,12 @@ public static class MemoryCosts
     /// <summary>Most of this memory belongs to OpenSSL, and counts for the container but not for the heap.</summary>
     public const int HttpsConnection = 48 * 1024;
 
+    /// <summary>The buffer of a TLS connection that has received a full record, until that record has been read.</summary>
+    public const int TlsRecord = 32 * 1024;
+
+    /// <summary>What a TLS connection to an upstream needs in addition during its handshake.</summary>
+    public const int TlsHandshake = 48 * 1024;
+
     /// <summary>A yamux or gRPC connection, without its streams.</summary>
     public const int MultiplexedConnection = 48 * 1024;
 
@@ -21,7 +27,7 @@ public static class MemoryCosts
     /// <summary>The objects for one HTTP header, without its text.</summary>
     public const int HttpHeader = 128;
 
-    /// <summary>A request in the built-in proxy, with its upstream connection.</summary>
+    /// <summary>An HTTP/2 request in the built-in proxy. An HTTP/1.1 upstream connection costs extra.</summary>
     public const int ProxiedRequest = 24 * 1024;
 
     public const int RpcStream = 8 * 1024;

@@ -71,8 +71,11 @@ public static class MemoryShares
         /// <summary>What HTTP connections may hold outside of admitted requests while the account is full.</summary>
         public static readonly MemoryShare ConnectionsMin = new(6);
 
-        /// <summary>The HTTP connections of the built-in proxy, with their requests.</summary>
-        public static readonly MemoryShare ProxyConnections = new(50);
+        /// <summary>
+        /// The HTTP connections of the built-in proxy, with their requests. A burst can take two and a half times this
+        /// share, because the heap cannot use the memory that OpenSSL has freed, and garbage is collected late.
+        /// </summary>
+        public static readonly MemoryShare ProxyConnections = new(40);
 
         /// <summary>The views of services that a client agent keeps between two queries.</summary>
         public static readonly MemoryShare UnusedViews = new(16);

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using Praetor.Foundation.Limits;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Routes;
@@ -184,13 +185,23 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
             );
         }
 
+        // An HTTP/1.1 request has an upstream connection to itself, which costs as much as the client's connection.
+        var charge = speaksHttp2 ? null : call.Downstream.Charge;
+        var cost = host.Cluster.Dialer.Tls is null ? MemoryCosts.HttpConnection : MemoryCosts.HttpsConnection;
+        charge?.Add(cost);
         host.Enter();
         try
         {
+            await (charge?.WaitForRoomAsync(hasNewRequests: false) ?? default);
             return await new Attempt(this, host, budget, time).RunAsync(client, speaksHttp2);
+        }
+        catch (ConnectionClosedException closed)
+        {
+            return AttemptOutcome.Failed(LocalReply.Overflow.Because(closed.Message));
         }
         finally
         {
+            charge?.Add(-cost);
             host.Leave();
         }
     }

@@ -136,16 +136,15 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     )
     {
         var hasHalfClosed = false;
+        var recordBytes = 0;
         try
         {
             while (true)
             {
                 // An empty read completes when bytes have arrived, so an idle connection holds no buffer.
                 _ = await stream.ReadAsync(Memory<byte>.Empty, CancellationToken.None);
-
-                // Without this wait, each connection would fill its pipe while the meter holds Kestrel back.
-                await charge.WaitForRoomAsync(hasNewRequests: false);
-                var count = await stream.ReadAsync(pipe.GetMemory(), CancellationToken.None);
+                var block = pipe.GetMemory();
+                var count = await stream.ReadAsync(block, CancellationToken.None);
                 if (count == 0)
                 {
                     // A WebSocket still has to pass on what the client has sent.
@@ -154,6 +153,17 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
                 }
 
                 pipe.Advance(count);
+
+                // After a full block, TLS probably holds the rest of its record.
+                var bytes = count == block.Length && stream is SslStream ? MemoryCosts.TlsRecord : 0;
+                if (bytes != recordBytes)
+                {
+                    charge.Add(bytes - recordBytes);
+                    recordBytes = bytes;
+                }
+
+                // Without this wait, each connection would fill its pipe while the meter holds Kestrel back.
+                await charge.WaitForRoomAsync(hasNewRequests: false);
                 if ((await pipe.FlushAsync(CancellationToken.None)).IsCompleted)
                 {
                     await StreamCopy.RunAsync(stream, handed.DiscardAsync, flush: null, CancellationToken.None);

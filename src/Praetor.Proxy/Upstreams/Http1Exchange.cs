@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Limits;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Streams;
 
@@ -41,7 +42,7 @@ internal sealed class Http1Exchange(
             request.Body?.Rewind();
         }
 
-        var dialed = new Http1Connection(await host.Cluster.Dialer.DialAsync(host.Address, cancelled));
+        var dialed = new Http1Connection(await DialAsync());
         _transfer = new Http1Transfer(dialed, request, responseHeaders, cancelled);
         return await _transfer.StartAsync() ? await _transfer.ReadHeadAsync() : throw Closed();
     }
@@ -72,6 +73,20 @@ internal sealed class Http1Exchange(
             {
                 pool.Return(host, transfer.Connection);
             }
+        }
+    }
+
+    private async Task<Connection> DialAsync()
+    {
+        var bytes = host.Cluster.Dialer.Tls is null ? 0 : MemoryCosts.TlsHandshake;
+        request.Charge?.Add(bytes);
+        try
+        {
+            return await host.Cluster.Dialer.DialAsync(host.Address, cancelled);
+        }
+        finally
+        {
+            request.Charge?.Add(-bytes);
         }
     }
 
