@@ -81,6 +81,10 @@ public sealed class CertificateTrust
     public static IReadOnlyList<string> ReadDnsNames(SslStream connection) =>
         connection.RemoteCertificate is X509Certificate2 certificate ? ReadNames(certificate, NameKind.Dns) : [];
 
+    /// <summary>A certificate's DNS names and wildcards. This does not verify the chain.</summary>
+    public static IReadOnlyList<string> GetDnsNames(X509Certificate2 certificate) =>
+        ReadNames(certificate, NameKind.Dns);
+
     private static IReadOnlyList<string> ReadNames(X509Certificate2 certificate, NameKind kind)
     {
         try

@@ -143,6 +143,13 @@ internal sealed class StatusCommand : ApiCommand
                 "The agent has not responded for a minute. Restart the agent, or select another agent with -http-addr"
             );
         }
+        catch (ApiException missing) when (missing.Status == HttpStatusCode.NotFound)
+        {
+            throw new CommandException(
+                "The agent does not have this API, so it is probably a Consul agent. Use `praetor health` with Consul, "
+                    + "or select a Praetor agent with -http-addr"
+            );
+        }
         catch (ApiException denied)
             when (denied.Status == HttpStatusCode.Forbidden && client.Transport.Secret.Length > 0)
         {

@@ -23,7 +23,10 @@ internal sealed class CertificateFile(HostSystem host, string gateway)
 
     private string HostPath => $"{Parent}/{gateway}/tls.pem";
 
-    public bool Contains(GatewayCertificate certificate) => host.Read(HostPath) == Format(certificate);
+    /// <summary>Returns the PEM of the chain and the key, or an empty text if the file does not exist.</summary>
+    public string Read() => host.Read(HostPath) ?? "";
+
+    public bool Contains(GatewayCertificate certificate) => Read() == Format(certificate);
 
     public void Write(GatewayCertificate certificate)
     {

@@ -1,6 +1,9 @@
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
+using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Files;
 using Praetor.Foundation.Flags;
@@ -33,6 +36,32 @@ internal sealed class GatewayCertificate
         catch (CryptographicException unusable)
         {
             throw new CommandException($"The files of -cert and -key cannot be used: {unusable.Message}");
+        }
+    }
+
+    /// <summary>Warns if this certificate lacks a host name of the certificate that it replaces.</summary>
+    /// <param name="replaced">PEM that begins with the old certificate. Other text causes no warning.</param>
+    public void WarnAboutLostNames(string replaced, Action<string> warn)
+    {
+        try
+        {
+            using var before = X509Certificate2.CreateFromPem(replaced);
+            using var after = X509Certificate2.CreateFromPem(Chain);
+            var lost = CertificateTrust
+                .GetDnsNames(before)
+                .Except(CertificateTrust.GetDnsNames(after), StringComparer.OrdinalIgnoreCase)
+                .Where(it => !CertificateTrust.HasName(after, it))
+                .ToList();
+            if (lost.Count > 0)
+            {
+                warn(
+                    $"Warning: the new certificate is not valid for {Columns.Printable(string.Join(", ", lost))}, unlike the old one. Clients that use such a name will reject the gateway. To undo the change, run the command with the old certificate."
+                );
+            }
+        }
+        catch (CryptographicException)
+        {
+            // An unusable old certificate has served no name.
         }
     }
 

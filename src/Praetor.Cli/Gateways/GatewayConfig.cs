@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Praetor.Cli.Hosts;
@@ -67,9 +66,11 @@ internal sealed class GatewayConfig(ApiClient client, string name)
     public async Task<bool> UsesCertificateFileAsync(CancellationToken cancellationToken) =>
         await FindKeyPathAsync(cancellationToken) == CertificateFile.MountedPath;
 
+    /// <param name="warn">Gets a warning before the certificate is replaced.</param>
     /// <returns>False if the config entry already has this certificate.</returns>
     public async Task<bool> ReplaceInlineCertificateAsync(
         GatewayCertificate certificate,
+        Action<string> warn,
         CancellationToken cancellationToken
     )
     {
@@ -84,6 +85,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
             );
         }
 
+        certificate.WarnAboutLostNames($"{entry["Certificate"]}", warn);
         var replaced = certificate.PutInto(entry.DeepClone());
         return !JsonNode.DeepEquals(entry, replaced)
             && await client.ConfigEntries.WriteAsync(EncodeJson(replaced), index: null, cancellationToken);
@@ -297,17 +299,8 @@ internal sealed class GatewayConfig(ApiClient client, string name)
         }
     }
 
-    private async Task<JsonNode?> FindAsync(string kind, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return JsonNode.Parse(await client.ConfigEntries.GetAsync(kind, name, new(), cancellationToken));
-        }
-        catch (ApiException missing) when (missing.Status == HttpStatusCode.NotFound)
-        {
-            return null;
-        }
-    }
+    private Task<JsonNode?> FindAsync(string kind, CancellationToken cancellationToken) =>
+        client.ConfigEntries.FindAsync(kind, name, cancellationToken);
 
     private static JsonArray References(IEnumerable<string> names) =>
         new([.. names.Select(static it => new JsonObject { ["Name"] = it })]);

@@ -18,7 +18,8 @@ internal sealed class GatewayUpdateCommand : ApiCommand
         """
             Replaces the certificate of an API gateway on this host. The gateway uses the
             new certificate for new connections, without a restart. Run the command as root
-            on each host of the gateway. It needs no ACL token.
+            on each host of the gateway. It needs no ACL token. It warns if the new
+            certificate lacks a host name of the old one.
 
             If the gateway has an inline-certificate config entry, the command replaces that
             config entry for all instances instead, and needs mesh:write.
@@ -56,6 +57,7 @@ internal sealed class GatewayUpdateCommand : ApiCommand
                     return unchanged.Print(context);
                 }
 
+                certificate.WarnAboutLostNames(file.Read(), Warn);
                 file.Write(certificate);
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -74,6 +76,7 @@ internal sealed class GatewayUpdateCommand : ApiCommand
             {
                 var outcome = await new GatewayConfig(client, name).ReplaceInlineCertificateAsync(
                     certificate,
+                    Warn,
                     cancellationToken
                 )
                     ? CommandOutcome.Changed($"Replaced the certificate of the gateway {name}.")
@@ -81,5 +84,11 @@ internal sealed class GatewayUpdateCommand : ApiCommand
                 return outcome.Print(context);
             }
         );
+
+        void Warn(string warning)
+        {
+            context.Error.WriteLine(warning);
+            context.Error.Flush();
+        }
     }
 }

@@ -31,7 +31,7 @@ public abstract class ApiCommand : Command
 
         using (client)
         {
-            var advice = context.Error.IsTerminal ? new RequestAdvice(client) : null;
+            var advice = context.ShowsAdvice ? new RequestAdvice(client) : null;
             int exit;
             try
             {

@@ -65,6 +65,9 @@ public sealed class CommandContext
     /// <summary>Replaces the network in tests; otherwise null.</summary>
     public HttpMessageHandler? Network { get; init; }
 
+    /// <summary>Whether a person reads the errors. Advice needs no escape sequence, so any terminal is enough.</summary>
+    internal bool ShowsAdvice => Error.IsTerminal || Error.EscapesControls;
+
     /// <summary>A help text with <see cref="Name"/> in its usage and examples.</summary>
     public string Named(string help) =>
         help.Replace("Usage: praetor ", $"Usage: {Name} ", StringComparison.Ordinal)
@@ -75,7 +78,7 @@ public sealed class CommandContext
     /// </summary>
     internal void Advise(string advice)
     {
-        if (Error.IsTerminal)
+        if (ShowsAdvice)
         {
             Error.WriteLine(advice);
         }

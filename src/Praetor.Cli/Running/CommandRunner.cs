@@ -61,6 +61,12 @@ public sealed class CommandRunner(CommandTable table)
             return ExitCodes.Success;
         }
 
+        if (words is ["help", .. var topic] && table.Find(topic) is not null)
+        {
+            words = topic;
+            wantsHelp = true;
+        }
+
         if (table.Find(words) is not var (entry, count))
         {
             return RejectUnknown(context, words);
@@ -86,11 +92,11 @@ public sealed class CommandRunner(CommandTable table)
     private int RejectUnknown(CommandContext context, List<string> words)
     {
         context.Error.Write(context.Named(Overview()));
-        if (words is [var word, .. var topic])
+        if (words is [var word, ..])
         {
             context.Advise(
                 word == "help"
-                    ? $"For help, type `{string.Join(' ', [context.Name, .. topic])} -help`."
+                    ? $"For help with a command, type `{context.Name} help COMMAND`."
                     : UnknownWord.AdviceFor(word, table.Below(""))
             );
         }

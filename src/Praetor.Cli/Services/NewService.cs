@@ -37,6 +37,9 @@ internal sealed record NewService : INewInstance
 
     public bool IsInMesh { get; init; }
 
+    /// <summary>The protocol for the <c>service-defaults</c> config entry; empty to leave that config entry alone.</summary>
+    public string Protocol { get; init; } = "";
+
     public IReadOnlyList<Upstream> Upstreams { get; init; } = [];
 
     /// <summary>The weights that an update must keep, because the web UI can change them.</summary>
@@ -103,6 +106,11 @@ internal sealed record NewService : INewInstance
         if (Check.Length > 0 && CheckUrl() is null)
         {
             return "-check must be a URL that starts with http:// or https://, or tcp://HOST:PORT.";
+        }
+
+        if (Protocol.Length > 0 && !(IsInMesh && ServiceProtocol.IsKnown(Protocol)))
+        {
+            return "-protocol requires -mesh, and must be tcp, http, http2 or grpc.";
         }
 
         if (IsInMesh && Id.Length > ProxyUnit.IdLengthMax)

@@ -61,6 +61,22 @@ internal sealed class ProxyUnit(HostSystem host, SetupKind kind, string id)
         return host.SystemctlAsync("enable", "--now", Name);
     }
 
+    /// <summary>systemd copies the token file only when the unit starts.</summary>
+    /// <exception cref="CommandException">The file cannot be written, or the unit does not restart.</exception>
+    public Task ReplaceTokenAsync(string token)
+    {
+        try
+        {
+            host.WriteSecret(TokenFile, $"{token}\n");
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandException($"Error writing the token file: {failure.Message}");
+        }
+
+        return host.SystemctlAsync("restart", Name);
+    }
+
     public async Task RemoveAsync()
     {
         if (!Exists)

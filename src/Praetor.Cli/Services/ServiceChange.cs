@@ -16,6 +16,8 @@ internal sealed record ServiceChange
 
     public IReadOnlyList<string> RemovedUpstreams { get; init; } = [];
 
+    public bool IsEmpty => this is { Port: null, Check: "", Upstreams: [], RemovedUpstreams: [] };
+
     /// <exception cref="CommandException">The change does not fit the service.</exception>
     public NewService ApplyTo(NewService service)
     {

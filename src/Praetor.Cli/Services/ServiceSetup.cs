@@ -35,8 +35,29 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
     /// <exception cref="CommandException">
     /// The instance exists with other settings, or a step has failed and the earlier steps were undone.
     /// </exception>
-    public Task<CommandOutcome> AddAsync(INewInstance service, CancellationToken cancellationToken) =>
-        Rollback.RunAsync(rollback => AddAsync(service, rollback, cancellationToken), $"{kind.Command} remove {id}");
+    public Task<CommandOutcome> AddAsync(NewService service, CancellationToken cancellationToken) =>
+        Rollback.RunAsync(
+            async rollback =>
+            {
+                var protocol = new ServiceProtocol(client, service.Name);
+                var lacksProtocol =
+                    service.Protocol.Length > 0 && !await protocol.IsSetAsync(service.Protocol, cancellationToken);
+                var outcome = await AddAsync(service, rollback, cancellationToken);
+                if (!lacksProtocol)
+                {
+                    return outcome;
+                }
+
+                // This is the last step, because other instances could depend on the protocol before an undo.
+                await protocol.SetAsync(service.Protocol, cancellationToken);
+                return CommandOutcome.Changed(
+                    outcome.IsChange
+                        ? outcome.Output
+                        : $"Set the protocol of the service {service.Name} to {service.Protocol}."
+                );
+            },
+            $"{kind.Command} remove {id}"
+        );
 
     /// <summary>Deregisters first, so that clients stop using the instance before its proxy stops.</summary>
     /// <param name="report">Gets a line for each part that was removed.</param>
@@ -153,7 +174,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         return CommandOutcome.Changed(FormatReport(service, found, check));
     }
 
-    /// <summary>Registers a service again. Its checks keep their results, and its sidecar keeps running.</summary>
+    /// <summary>Registers a service again. Its checks keep their results, and only a new token restarts its sidecar.</summary>
     public async Task<CommandOutcome> UpdateAsync(ServiceChange change, CancellationToken cancellationToken)
     {
         var found = await FindAsync(cancellationToken);
@@ -169,7 +190,12 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
 
         // Without -check, the check stays. Credentials in -check cannot be compared, and may be new.
         var compared = change.Check.Length == 0 ? existing with { Check = null } : existing;
-        if (service.CompareWith(compared).IsEmpty && service.CheckUrl() is not { UserInfo.Length: > 0 })
+        var newSecret = FindNewSecret(service, found, existing, isRequested: change.IsEmpty);
+        if (
+            newSecret is null
+            && service.CompareWith(compared).IsEmpty
+            && service.CheckUrl() is not { UserInfo.Length: > 0 }
+        )
         {
             return CommandOutcome.Unchanged($"the service {id} already has these settings.");
         }
@@ -180,21 +206,48 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         }
 
         // The token file is empty if the service was added before ACLs were enabled.
-        var secret = host.Read(_proxy.TokenFile)?.Trim() is { Length: > 0 } stored
-            ? stored
-            : FindExistingSecret(service, found);
+        var stored = host.Read(_proxy.TokenFile)?.Trim();
+        var secret = newSecret ?? (stored?.Length > 0 ? stored : FindExistingSecret(service, found));
+
+        // The registration comes last, because a repeated command recognizes the old token by the registration.
+        if (newSecret is not null && _proxy.Exists)
+        {
+            await _proxy.ReplaceTokenAsync(newSecret);
+        }
+
         await client.Agent.RegisterServiceAsync(service.Definition(secret), cancellationToken);
         List<string> lines =
         [
             $"Updated the service {id} on {found.Node}.",
             .. change.Upstreams.Select(service.DescribeUpstream),
         ];
+        if (newSecret is not null)
+        {
+            lines.Add($"  Token:     replaced with {found.Accessor}");
+        }
+
         if (service.Port != before.Port && change.Check.Length == 0)
         {
             lines.Add("  Check:     unchanged. If the check uses the old port, also pass -check.");
         }
 
         return CommandOutcome.Changed(string.Join('\n', lines));
+    }
+
+    /// <summary>Returns the secret that replaces the instance's token, or null if that token stays.</summary>
+    /// <param name="isRequested">
+    /// Whether the command has no other change to make. Otherwise only the token that <c>services token</c> has created
+    /// for this instance counts, because a deployment may update a service with a temporary token.
+    /// </param>
+    private string? FindNewSecret(NewService service, Parts found, RegisteredInstance existing, bool isRequested)
+    {
+        var isOffered = found.SuppliedToken is { } supplied
+            ? isRequested || supplied.Description.StartsWith($"Service {id} on ", StringComparison.Ordinal)
+            : isRequested || Guid.TryParse(found.Token?.SecretID, out _);
+        return
+            isOffered && FindExistingSecret(service, found) is { Length: > 0 } secret && existing.HasOtherToken(secret)
+            ? secret
+            : null;
     }
 
     private async Task<CommandOutcome> CompareAsync(

@@ -12,6 +12,7 @@ internal sealed class ServicesAddCommand : ApiCommand
     private readonly GoFlag<long> _port;
     private readonly GoFlag<string> _check;
     private readonly GoFlag<bool> _mesh;
+    private readonly GoFlag<string> _protocol;
     private readonly GoFlag<IReadOnlyList<string>> _upstreams;
 
     public ServicesAddCommand()
@@ -30,6 +31,12 @@ internal sealed class ServicesAddCommand : ApiCommand
             "The `URL` of a health check that runs every 10 seconds: http://, https:// or tcp://HOST:PORT."
         );
         _mesh = Flags.AddBool("mesh", false, "Starts a sidecar proxy as a systemd service. This requires root.");
+        _protocol = Flags.AddString(
+            "protocol",
+            "",
+            "The protocol of the service in the mesh: tcp, http, http2 or grpc. It applies to all instances. With tcp, "
+                + "which is the mesh's default, the proxies do not see HTTP errors."
+        );
         _upstreams = Flags.AddList(
             "upstream",
             "A service that this service calls, and the local port for those calls, as `name:port`. May be repeated."
@@ -53,7 +60,7 @@ internal sealed class ServicesAddCommand : ApiCommand
             command then creates the service's token, and does not keep yours.
 
                 $ praetor services add db -port 5432 -check tcp://localhost:5432 -mesh
-                $ praetor services add web -port 8080 -mesh -upstream db:5432
+                $ praetor services add web -port 8080 -mesh -protocol http -upstream db:5432
             """;
 
     protected override bool LocksHost => true;
@@ -101,6 +108,7 @@ internal sealed class ServicesAddCommand : ApiCommand
             Port = _port.Value,
             Check = _check.Value,
             IsInMesh = _mesh.Value,
+            Protocol = _protocol.Value,
             Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Parse)],
         };
 }

@@ -37,6 +37,9 @@ internal sealed class ServicesUpdateCommand : ApiCommand
             the service name, unless you passed -id. The command needs the same ACL token
             as "services add", and needs root if the service has a sidecar.
 
+            To replace the service's ACL token, run the command with the new token and
+            without flags. That change restarts the sidecar.
+
                 $ praetor services update web -upstream cache:6379 -remove-upstream db
                 $ praetor services update web -port 8081 -check tcp://localhost:8081
             """;
@@ -66,11 +69,6 @@ internal sealed class ServicesUpdateCommand : ApiCommand
             Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Parse)],
             RemovedUpstreams = _removedUpstreams.Value,
         };
-        if (change is { Port: null, Check: "", Upstreams: [], RemovedUpstreams: [] })
-        {
-            return Fail(context, "Pass -upstream, -remove-upstream, -port or -check.");
-        }
-
         return await RequestAsync(
             context,
             "Error updating the service",

@@ -25,6 +25,20 @@ public sealed class ConfigEntryApi
         CancellationToken cancellationToken
     ) => (await SendGetAsync(kind, name, options, cancellationToken)).RequireOk().Body;
 
+    /// <summary>Reads a config entry for a change. Returns null if it does not exist.</summary>
+    /// <exception cref="ApiException">The request failed.</exception>
+    public async Task<System.Text.Json.Nodes.JsonNode?> FindAsync(
+        string kind,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await SendGetAsync(kind, name, new(), cancellationToken);
+        return response.Status == HttpStatusCode.NotFound
+            ? null
+            : System.Text.Json.Nodes.JsonNode.Parse(response.RequireOk().Body);
+    }
+
     /// <summary>The exported services; null if there are none.</summary>
     public async Task<ExportedServices?> ExportedServicesAsync(ReadOptions options, CancellationToken cancellationToken)
     {

@@ -24,6 +24,22 @@ public sealed class OverviewCommandTests
     }
 
     [Fact]
+    public async Task Status_says_that_a_Consul_agent_lacks_its_API()
+    {
+        var run = await CliRun.RunAsync(["status"], [new("GET /v1/praetor/status", HttpStatusCode.NotFound, "")]);
+
+        Assert.Contains("probably a Consul agent", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Help_with_the_name_of_a_command_prints_the_help_of_that_command()
+    {
+        var run = await CliRun.RunAsync(["help", "status"]);
+
+        Assert.Equal((0, "<usage>", ""), (run.Exit, run.Output, run.Error));
+    }
+
+    [Fact]
     public async Task Troubleshoot_exits_with_0_if_the_status_of_a_step_is_unknown()
     {
         var run = await CliRun.RunAsync(

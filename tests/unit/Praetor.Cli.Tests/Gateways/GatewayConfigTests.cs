@@ -64,8 +64,45 @@ public sealed class GatewayConfigTests : IDisposable
         _agent.Entries["inline-certificate"] = "{}";
 
         await Assert.ThrowsAsync<CommandException>(() =>
-            new GatewayConfig(_client, "edge").ReplaceInlineCertificateAsync(new() { Chain = "c", Key = "k" }, default)
+            new GatewayConfig(_client, "edge").ReplaceInlineCertificateAsync(
+                new() { Chain = "c", Key = "k" },
+                Assert.Fail,
+                default
+            )
         );
+    }
+
+    [Theory]
+    [InlineData("shop.example.com", "shop.example.com blog.example.com", "")]
+    [InlineData("shop.example.com", "*.example.com", "")]
+    [InlineData("*.example.com", "*.example.com", "")]
+    [InlineData("*.example.com", "shop.example.com", "*.example.com")]
+    [InlineData("shop.example.com blog.example.com", "blog.example.com", "shop.example.com")]
+    public void New_certificate_causes_a_warning_for_the_host_names_that_it_loses(
+        string before,
+        string after,
+        string lost
+    )
+    {
+        var warning = "";
+
+        new GatewayCertificate { Chain = Issue(after), Key = "" }.WarnAboutLostNames(Issue(before), it => warning = it);
+
+        Assert.Equal(lost, warning.Split(" valid for ")[^1].Split(", unlike")[0]);
+
+        static string Issue(string names)
+        {
+            using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+            var request = new CertificateRequest("CN=gateway", key, HashAlgorithmName.SHA256);
+            var alternatives = new SubjectAlternativeNameBuilder();
+            Array.ForEach(names.Split(' '), alternatives.AddDnsName);
+            request.CertificateExtensions.Add(alternatives.Build());
+            using var certificate = request.CreateSelfSigned(
+                DateTimeOffset.UnixEpoch,
+                DateTimeOffset.UnixEpoch.AddYears(70)
+            );
+            return certificate.ExportCertificatePem();
+        }
     }
 
     [Fact]

@@ -115,6 +115,52 @@ public sealed class ServiceSetupTests : IDisposable
         Assert.Contains("another ACL token", failure.Message, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: <c>services add</c> advised an update, which kept a deleted token.</summary>
+    [Theory]
+    [InlineData(null, "", true)]
+    [InlineData(8081L, "", false)]
+    [InlineData(8081L, "Service web on c1, for `praetor services add`", true)]
+    public async Task Update_replaces_the_token_if_asked_to_or_if_it_was_created_for_the_instance(
+        long? port,
+        string label,
+        bool isReplaced
+    )
+    {
+        await AddAsync();
+        _agent.ClientTokenFields = $"{WebIdentity}, \"Description\": \"{label}\"";
+        _host.Commands.Clear();
+
+        await UpdateAsync(new() { Port = port });
+
+        Assert.Equal(isReplaced, $"{_agent.Registration?["Token"]}" == ClientSecret);
+        Assert.Equal(isReplaced, _host.System.Read(TokenFile) == $"{ClientSecret}\n");
+        Assert.Equal(isReplaced ? ["systemctl restart consul-sidecar@web"] : [], _host.Commands);
+        Assert.False((await UpdateAsync(new() { Port = port })).IsChange);
+    }
+
+    [Fact]
+    public async Task Protocol_is_set_once_and_keeps_the_other_defaults()
+    {
+        _agent.Defaults = JsonNode.Parse("""{"MaxInboundConnections": 7, "ModifyIndex": 5}""");
+        await AddAsync();
+
+        Assert.True((await AddAsync(Web with { Protocol = "http" })).IsChange);
+        Assert.False((await AddAsync(Web with { Protocol = "http" })).IsChange);
+
+        Assert.Equal("http 7", $"{_agent.Defaults?["Protocol"]} {_agent.Defaults?["MaxInboundConnections"]}");
+    }
+
+    [Fact]
+    public async Task Protocol_of_other_instances_is_never_changed()
+    {
+        _agent.Defaults = JsonNode.Parse("""{"Protocol": "grpc"}""");
+
+        var failure = await Assert.ThrowsAsync<CommandException>(() => AddAsync(Web with { Protocol = "http" }));
+
+        Assert.Contains("already has the protocol grpc", failure.Message, StringComparison.Ordinal);
+        AssertNothingIsLeft();
+    }
+
     [Fact]
     public async Task Rebuilt_host_is_advised_to_delete_only_the_old_token()
     {
@@ -388,6 +434,7 @@ public sealed class ServiceSetupTests : IDisposable
     [InlineData("a-name-of-more-than-26-letters -mesh", "shorter -id")]
     [InlineData("web -mesh -address 10.0.0.50", "terminating gateway")]
     [InlineData("web -address a/b", "an IP address or a host name")]
+    [InlineData("web -mesh -protocol https", "tcp, http, http2 or grpc")]
     [InlineData("web -mesh db", "Too many arguments")]
     public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
     {
@@ -427,6 +474,9 @@ public sealed class ServiceSetupTests : IDisposable
         public JsonNode? Token { get; private set; }
 
         public JsonNode? Registration { get; set; }
+
+        /// <summary>The service's <c>service-defaults</c> config entry.</summary>
+        public JsonNode? Defaults { get; set; }
 
         /// <summary>The JSON members that give the client's token its permissions.</summary>
         public string ClientTokenFields { get; set; } = """ "Policies": [{"Name": "global-management"}]""";
@@ -485,6 +535,11 @@ public sealed class ServiceSetupTests : IDisposable
                     return Registration is null ? "{}" : ListServices(Registration);
                 case [.., "checks"]:
                     return Failing == "sidecar" ? "{}" : ListChecks();
+                case [.., "service-defaults", "web"]:
+                    return Defaults?.ToJsonString();
+                case ["PUT ", .., "config"]:
+                    Defaults = JsonNode.Parse(sent);
+                    return "true";
                 case [.., "register"]:
                     Registration = JsonNode.Parse(sent);
                     return "";
