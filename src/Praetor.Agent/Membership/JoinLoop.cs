@@ -49,7 +49,7 @@ public sealed partial class JoinLoop(
                 return false;
             }
 
-            LogNotJoined(logger, label, string.Join("; ", result.Errors), settings.Pause);
+            LogNotJoined(logger, label, DescribeErrors(result), settings.Pause);
             await Task.Delay(settings.Pause.ToTimeSpan(), time, stopping);
         }
 
@@ -77,9 +77,17 @@ public sealed partial class JoinLoop(
             LogServersLost(logger);
             if (await JoinAsync(stopping) is { Joined: 0 } result)
             {
-                LogNotJoined(logger, label, string.Join("; ", result.Errors), pause);
+                LogNotJoined(logger, label, DescribeErrors(result), pause);
             }
         }
+    }
+
+    private static string DescribeErrors(JoinResult result)
+    {
+        var errors = string.Join("; ", result.Errors);
+        return result.LacksKey
+            ? $"{errors}. This agent lacks the cluster's gossip key. If `praetor join` has set up the node, run `praetor join -repair` on it"
+            : errors;
     }
 
     private async Task<JoinResult> JoinAsync(CancellationToken stopping)

@@ -31,6 +31,9 @@ internal enum GossipFault
 /// <param name="message">A description for the log.</param>
 internal sealed class GossipFormatException(GossipFault fault, string message) : Exception(message)
 {
+    /// <summary>The text of memberlist for a message with an unknown key.</summary>
+    public const string NoKey = "No installed keys could decrypt the message";
+
     /// <summary>The reason to report in the metrics.</summary>
     public GossipFault Fault { get; } = fault;
 }

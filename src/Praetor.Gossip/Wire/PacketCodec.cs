@@ -61,7 +61,7 @@ internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)
         }
 
         return options.VerifiesIncoming
-            ? throw new GossipFormatException(GossipFault.Key, "No installed keys could decrypt the message")
+            ? throw new GossipFormatException(GossipFault.Key, GossipFormatException.NoKey)
             : packet;
     }
 

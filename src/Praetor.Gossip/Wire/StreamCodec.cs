@@ -103,7 +103,7 @@ internal sealed class StreamCodec(LayerOptions options, IEntropy entropy)
             }
         }
 
-        throw new GossipFormatException(GossipFault.Key, "No installed keys could decrypt the message");
+        throw new GossipFormatException(GossipFault.Key, GossipFormatException.NoKey);
     }
 
     private byte[] Associated(ReadOnlySpan<byte> frame) => [.. frame, .. options.Label];
