@@ -4,7 +4,7 @@
 groups:
   - name: praetor
     rules:
-      # PraetorCallsSlow fires if the median time to a response exceeds this threshold. Set it to a value below 20.
+      # PraetorCallsSlow fires if the 95th percentile of the response times exceeds this threshold. Set it to a value below 20.
       # To give one service its own threshold, record the same metric with the label service_name in your own rule file.
       - record: praetor:mesh_latency_threshold:seconds
         expr: vector(1)
@@ -17,17 +17,21 @@ groups:
         expr: |
           max without (reporter) (
             sum without (outcome) (praetor:mesh_calls:rate5m{outcome=~"failed|timeout|abandoned"})
-            / (sum without (outcome) (praetor:mesh_calls:rate5m{outcome!~"no-route|cancelled"}) > 0)
+            / (sum without (outcome) (praetor:mesh_calls:rate5m{outcome!~"no-route|handshake-failed|cancelled"}) > 0)
           )
 
       - record: praetor:mesh_denied_calls:ratio_rate5m
         expr: |
           sum without (outcome, reporter) (praetor:mesh_calls:rate5m{reporter="destination", outcome="denied"})
-          / (sum without (outcome, reporter) (praetor:mesh_calls:rate5m{reporter="destination", outcome!~"no-route|cancelled"}) > 0)
+          / (sum without (outcome, reporter) (praetor:mesh_calls:rate5m{reporter="destination", outcome!~"no-route|handshake-failed|cancelled"}) > 0)
 
-      - record: praetor:mesh_response_seconds:median2m
+      # Responses after 20 seconds or more are long polls. If they hide the 95th percentile, the median stands in for it.
+      - record: praetor:mesh_response_seconds:p95_2m
         expr: |
-          max without (instance, pod, reporter) (histogram_quantile(0.5, rate(praetor_mesh_response_seconds_bucket[2m])) >= 0)
+          max without (instance, pod, reporter) (
+            histogram_quantile(0.95, rate(praetor_mesh_response_seconds_bucket[2m])) < 20
+            or histogram_quantile(0.5, rate(praetor_mesh_response_seconds_bucket[2m])) < 20
+          )
 
       - record: praetor:service_down:bool
         expr: sum without (status) (max without (instance, pod) (praetor_service_instances{status!="critical"})) == bool 0
@@ -104,7 +108,7 @@ groups:
           and max without (instance, pod, reporter, outcome) (
             rate(praetor_mesh_calls_total{outcome=~"failed|timeout|abandoned|denied"}[2m]) > 0
           )
-          or max without (instance, pod, kind, severity) (praetor_findings{kind=~"calls-fail|calls-denied"})
+          or max without (instance, pod, kind, severity) (praetor_findings{kind=~"calls-fail|calls-denied", severity="critical"})
         for: 3m
         labels: {severity: critical}
         annotations:
@@ -116,13 +120,23 @@ groups:
         expr: |
           (
             praetor:mesh_failed_calls:ratio_rate5m >= 0.1
+            or praetor:mesh_denied_calls:ratio_rate5m >= 0.1
             or max without (instance, pod, kind, severity) (praetor_findings{kind=~"calls-degraded|calls-failed-last"})
           )
           unless ignoring (alertname, alertstate, severity) ALERTS{alertname="PraetorCallsFail", alertstate="firing"}
         for: 7m
         labels: {severity: warning}
         annotations:
-          summary: 'Some calls from {{ $labels.source }} to {{ or $labels.service_name "other clusters" }} fail in {{ $labels.datacenter }}.'
+          summary: 'Some calls from {{ $labels.source }} to {{ or $labels.service_name "other clusters" }} fail or are denied in {{ $labels.datacenter }}.'
+          runbook: docs/howto/runbook.md#calls-through-the-mesh-fail
+
+      # This alert fires together with PraetorCallsFail for the calls to the source, and names their possible cause.
+      - alert: PraetorErrorsInvisible
+        expr: max without (instance, pod, kind, severity) (max_over_time(praetor_findings{kind="errors-invisible"}[1m]))
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "Calls to {{ $labels.source }} fail, and the errors of its upstream {{ $labels.service_name }} are invisible. If that upstream speaks HTTP, give it the protocol http."
           runbook: docs/howto/runbook.md#calls-through-the-mesh-fail
 
       # A scanner can send far more requests than the real clients, so a single routed call keeps this alert quiet.
@@ -130,7 +144,7 @@ groups:
         expr: |
           max without (instance, pod, reporter, outcome) (rate(praetor_mesh_calls_total{service_name="", outcome="no-route"}[2m]) > 0)
           unless max without (instance, pod, reporter, outcome, service_name) (
-            rate(praetor_mesh_calls_total{reporter="source", outcome!="no-route"}[2m]) > 0
+            rate(praetor_mesh_calls_total{reporter="source", outcome!~"no-route|handshake-failed"}[2m]) > 0
           )
         for: 5m
         labels: {severity: warning}
@@ -138,17 +152,28 @@ groups:
           summary: "No call at {{ $labels.source }} matches a route in {{ $labels.datacenter }}."
           runbook: docs/howto/runbook.md#calls-match-no-route
 
-      # A median of 20 seconds or more means that most calls are long polls.
+      - alert: PraetorHandshakesFail
+        expr: |
+          max without (instance, pod, reporter, outcome) (rate(praetor_mesh_calls_total{outcome="handshake-failed"}[2m]) > 0)
+          unless max without (instance, pod, reporter, outcome, service_name) (
+            rate(praetor_mesh_calls_total{reporter="source", outcome!~"no-route|handshake-failed"}[2m]) > 0
+          )
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "TLS handshakes fail at {{ $labels.source }}, and no call passes in {{ $labels.datacenter }}."
+          runbook: docs/howto/runbook.md#handshakes-fail-at-a-gateway
+
       - alert: PraetorCallsSlow
         expr: |
-          (praetor:mesh_response_seconds:median2m < 20) > on (service_name) group_left praetor:mesh_latency_threshold:seconds
+          praetor:mesh_response_seconds:p95_2m > on (service_name) group_left praetor:mesh_latency_threshold:seconds
           or (
-            (praetor:mesh_response_seconds:median2m < 20) unless on (service_name) praetor:mesh_latency_threshold:seconds
+            praetor:mesh_response_seconds:p95_2m unless on (service_name) praetor:mesh_latency_threshold:seconds
           ) > on () group_left praetor:mesh_latency_threshold:seconds{service_name=""}
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Most calls from {{ $labels.source }} to {{ $labels.service_name }} are slow in {{ $labels.datacenter }}."
+          summary: "More than 5% of the calls from {{ $labels.source }} to {{ $labels.service_name }} are slow in {{ $labels.datacenter }}."
           runbook: docs/howto/runbook.md#calls-are-slow
 
       - alert: PraetorBackupsFail
@@ -159,8 +184,20 @@ groups:
           runbook: docs/howto/runbook.md#backups-fail
 
       - alert: PraetorCertificateProblem
-        expr: max without (instance, pod) (praetor_findings{kind=~".*certificate.*|ca-.*", severity!="note"})
+        expr: max without (instance, pod) (praetor_findings{kind=~".*certificate.*|ca-.*", severity="critical"})
+        for: 1m
+        annotations:
+          summary: "praetor status reports {{ $labels.kind }} in {{ $labels.datacenter }}."
+          runbook: docs/howto/runbook.md#renew-certificates
+
+      # When a certificate expires, its warning keeps firing until the critical alert fires.
+      - alert: PraetorCertificateProblem
+        expr: |
+          max without (instance, pod, severity) (praetor_findings{kind=~".*certificate.*|ca-.*", severity!="note"})
+          unless ignoring (alertname, alertstate, severity)
+            ALERTS{alertname="PraetorCertificateProblem", severity="critical", alertstate="firing"}
         for: 5m
+        labels: {severity: warning}
         annotations:
           summary: "praetor status reports {{ $labels.kind }} in {{ $labels.datacenter }}."
           runbook: docs/howto/runbook.md#renew-certificates
@@ -193,7 +230,7 @@ groups:
           max without (instance, pod) (praetor_findings{
             severity="critical",
             kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
-            kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route",
+            kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route|calls-slow|errors-invisible|gateway-handshakes",
             kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota|intentions-frozen"
           })
         for: 2m
@@ -206,7 +243,7 @@ groups:
           max without (instance, pod) (praetor_findings{
             severity="warning",
             kind!~"no-leader|no-server|partial|not-examined|server-down|server-faulty|server-lost|quorum|service-down|service-lost|sidecars-down",
-            kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route",
+            kind!~"calls-fail|calls-denied|calls-degraded|calls-failed-last|calls-no-route|calls-slow|errors-invisible|gateway-handshakes",
             kind!~"backup.*|.*certificate.*|ca-.*|disk|memory|overload|state-quota|intentions-frozen"
           })
         for: 15m

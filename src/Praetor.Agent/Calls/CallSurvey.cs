@@ -1,3 +1,5 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Agent.Diagnosis;
 using Praetor.Mesh.Calls;
 using Praetor.Mesh.Chains;
 using Praetor.Mesh.Intentions;
@@ -15,14 +17,22 @@ namespace Praetor.Agent.Calls;
 /// </summary>
 /// <param name="agent">The destination's agents are assumed to share this agent's default intention policy.</param>
 /// <param name="source">The calling service, with the datacenter and the token.</param>
+/// <param name="permissions">The permissions of that token.</param>
 /// <param name="aborted">The client has disconnected.</param>
-public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, CancellationToken aborted)
+public sealed class CallSurvey(
+    LocalAgent agent,
+    ServiceSpecificRequest source,
+    Authorizer permissions,
+    CancellationToken aborted
+)
 {
     // Each target costs up to three queries, and a chain may have thousands.
     private const int TargetsMax = 16;
 
     private readonly List<CallStep> _steps = [];
     private readonly List<(string Service, string Datacenter, CheckServiceNode Instance)> _involved = [];
+
+    private DCSpecificRequest InDatacenter => new() { Datacenter = source.Datacenter, Token = source.Token };
 
     public async ValueTask<RpcResult<CallExplanation>> ExplainAsync(string destination)
     {
@@ -37,7 +47,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         _involved.AddRange(callers.Select(it => (source.ServiceName, source.Datacenter, KeepOnlyNames(it))));
-        _steps.Add(CallSteps.CheckCallers(source.ServiceName, callers, destination));
+        _steps.Add(await ExamineSourceAsync(callers, destination));
         _steps.Add(CallSteps.DescribeRoute(destination, resolvers.Take(TargetsMax).Select(static it => it[0])));
         var left = TargetsMax;
         foreach (var targets in resolvers)
@@ -52,18 +62,58 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         await ExamineProxiesAsync();
-        await ExamineTrafficAsync(
+        HashSet<string> services =
+        [
             destination,
-            [destination, .. resolvers.SelectMany(static it => it).Select(static it => it.Service)]
-        );
+            .. resolvers.SelectMany(static it => it).Select(static it => it.Service),
+        ];
+        await ExamineTrafficAsync(destination, services);
+        _steps.AddRange(await FindCausesAsync(services));
         return new CallExplanation { Steps = [.. CallSteps.CausesFirst(_steps.Distinct())] };
+    }
+
+    private async ValueTask<CallStep> ExamineSourceAsync(List<CheckServiceNode> callers, string destination)
+    {
+        if (callers.Find(CallSteps.IsGateway)?.Service is not { } gateway)
+        {
+            return CallSteps.CheckCallers(source.ServiceName, callers, destination);
+        }
+
+        // The topology of the destination also lists the gateways that reach it through a router or a splitter.
+        var request = source with
+        {
+            ServiceName = destination,
+            ServiceKind = ServiceKinds.Typical,
+        };
+        var result = await agent.Server.CallAsync(TopologyMethods.ServiceTopology, request, aborted);
+        return result.TryGet(out var reply, out var error)
+            ? CallSteps.CheckGatewayRoute(
+                source.ServiceName,
+                isRouted: reply.ServiceTopology?.Downstreams?.Any(it => it.Service?.Service == gateway.Service) == true
+            )
+            : CallSteps.Unexamined(source.ServiceName, error.Text);
+    }
+
+    /// <summary>A call that works needs no cause, and the findings cost the leader more than all other steps.</summary>
+    private async ValueTask<IEnumerable<CallStep>> FindCausesAsync(HashSet<string> targets)
+    {
+        if (_steps.TrueForAll(static it => it.Status == HealthStatus.Passing))
+        {
+            return [];
+        }
+
+        return (await FindingSurvey.RunAsync(agent, InDatacenter, permissions, aborted)).TryGet(
+            out var findings,
+            out var error
+        )
+            ? FindingSteps.ListCauses(findings, source.ServiceName, targets)
+            : [CallSteps.Unexamined(source.ServiceName, error.Text)];
     }
 
     /// <summary>The configuration can be right while a firewall blocks the calls.</summary>
     private async ValueTask ExamineTrafficAsync(string destination, HashSet<string> targets)
     {
-        var request = new DCSpecificRequest { Datacenter = source.Datacenter, Token = source.Token };
-        var result = await agent.Server.CallAsync(TopologyMethods.ListTraffic, request, aborted);
+        var result = await agent.Server.CallAsync(TopologyMethods.ListTraffic, InDatacenter, aborted);
         if (!result.TryGet(out var reply, out var error))
         {
             _steps.Add(CallSteps.Unexamined(source.ServiceName, error.Text));
@@ -73,7 +123,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         var edges = (reply.Edges ?? []).Where(it =>
             it.Source == source.ServiceName && targets.Contains(it.Destination)
         );
-        _steps.AddRange(CallSteps.CheckTraffic(destination, edges));
+        _steps.AddRange(TrafficSteps.Check(destination, edges));
     }
 
     /// <summary>

@@ -53,7 +53,8 @@ internal static class ProblemFindings
             Detail = same[0].Reason,
             Remedy =
                 "Correct the registration or its ACL token. Then run `praetor reload` on the node, or register the "
-                + "service again. If `praetor services add` has set up the service, remove it and add it again",
+                + "service again. If `praetor services add` has set up the service, create a new token with `praetor "
+                + "services token`, and run `praetor services update` with that token",
             Service = same[0].Service,
             Node = same[0].Node,
         };

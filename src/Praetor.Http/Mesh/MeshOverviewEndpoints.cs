@@ -57,9 +57,10 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
         else if (
             await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Read, source)
             && await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Read, destination)
+            && await _permissions.ResolveAsync(exchange) is { } permissions
         )
         {
-            var survey = new CallSurvey(agent.Agent, RequestFor(exchange, source), exchange.Aborted);
+            var survey = new CallSurvey(agent.Agent, RequestFor(exchange, source), permissions, exchange.Aborted);
             var result = await survey.ExplainAsync(destination);
             await (
                 result.TryGet(out var steps, out var error)

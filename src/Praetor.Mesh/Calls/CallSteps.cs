@@ -2,6 +2,7 @@ using Praetor.Mesh.Entries;
 using Praetor.Mesh.Intentions;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using static System.FormattableString;
@@ -11,12 +12,16 @@ namespace Praetor.Mesh.Calls;
 /// <summary>Evaluates each condition of a call through the mesh, using the servers' replies. Pure.</summary>
 public static class CallSteps
 {
-    // Most services fail a few calls, and an intention with permissions is meant to deny some.
-    private const double DegradedShare = 0.1;
-    private const double BrokenShare = 0.5;
-
     // A proxy needs a few seconds to restart, or to reconnect after a change of its permissions.
     private static readonly TimeSpan ReconnectTimeMax = TimeSpan.FromSeconds(20);
+
+    private static readonly string[] CauseKinds =
+    [
+        StepKinds.ProxyRejecting.Kind,
+        FindingKinds.ProxyNoListener,
+        FindingKinds.GatewayCertificate,
+        StepKinds.Cause,
+    ];
 
     public static CallStep Unexamined(string service, string cause) => StepKinds.Unexamined.About(service, cause);
 
@@ -41,13 +46,13 @@ public static class CallSteps
             return StepKinds.SourceUndeclared.About(source, GetName(lacking));
         }
 
-        if (callers.Any(IsGateway))
-        {
-            return StepKinds.SourceGateway.About(source);
-        }
-
         return StepKinds.SourceDeclared.About(source);
     }
+
+    /// <param name="gateway">The name of an ingress gateway or an API gateway.</param>
+    /// <param name="isRouted">Whether a listener or a route of the gateway leads to the destination.</param>
+    public static CallStep CheckGatewayRoute(string gateway, bool isRouted) =>
+        (isRouted ? StepKinds.SourceRouted : StepKinds.SourceUnrouted).About(gateway);
 
     public static bool IsGateway(CheckServiceNode caller) =>
         caller.Service?.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway;
@@ -152,8 +157,15 @@ public static class CallSteps
                 : StepKinds.CertificateExpired.About(service, expired);
         }
 
-        var ofGateways = GatewaySteps.Check(proxies.Select(static it => it.Status), now).ToList();
-        foreach (var (_, step) in ofGateways)
+        List<CallStep> ofListeners =
+        [
+            .. GatewaySteps.Check(proxies.Select(static it => it.Status), now).Select(static it => it.Step),
+            .. proxies
+                .Where(static it => FindListenError(it.Status) is not null)
+                .Take(1)
+                .Select(it => StepKinds.ProxyNoListener.About(service, Join(it.Name, FindListenError(it.Status)))),
+        ];
+        foreach (var step in ofListeners)
         {
             yield return step;
         }
@@ -164,54 +176,22 @@ public static class CallSteps
             yield return ClassifyFault(status).About(service, Join([name, .. status.Notes ?? []]));
         }
 
-        if (proxies.Count > 0 && faults.Count == 0 && ofGateways.Count == 0)
+        if (proxies.Count > 0 && faults.Count == 0 && ofListeners.Count == 0)
         {
             yield return StepKinds.ProxyCurrent.About(service);
         }
     }
 
-    /// <summary>A correct configuration does not prove that calls work, so the lack of calls is a step too.</summary>
-    public static IEnumerable<CallStep> CheckTraffic(string destination, IEnumerable<EdgeTraffic> edges) =>
-        edges.Select(CheckTraffic).OfType<CallStep>().DefaultIfEmpty(StepKinds.CallsUnknown.About(destination));
-
-    /// <summary>What built-in proxies have observed; null if there were no recent calls.</summary>
-    public static CallStep? CheckTraffic(EdgeTraffic edge)
-    {
-        var error = edge.LastError.Length > 0 ? $"Last error of a proxy: {edge.LastError}" : "";
-        if (edge.Rate == 0)
-        {
-            return edge.LastCallFailed ? StepKinds.CallsFailedLast.About(edge.Destination, error) : null;
-        }
-
-        var calls = Invariant($"of {edge.Rate:0.##} calls per second");
-        var (denied, failed) = (edge.DeniedRate / edge.Rate, edge.FailedRate / edge.Rate);
-        if (denied > BrokenShare)
-        {
-            return StepKinds.CallsDenied.About(edge.Destination, Invariant($"{100 * denied:0}% {calls} are denied"));
-        }
-
-        var counted = Invariant($"{100 * failed:0}% {calls} fail");
-        if (failed < DegradedShare)
-        {
-            // A connection without a response is no failure, because protocols such as syslog never respond.
-            var limit =
-                edge.MeanMilliseconds > 0 ? "" : ". For TCP, this shows only that the service accepts connections";
-            return edge.IsUnconfirmed
-                ? StepKinds.CallsUnconfirmed.About(edge.Destination)
-                : StepKinds.CallsPass.About(edge.Destination, counted + limit);
-        }
-
-        var kind = failed > BrokenShare ? StepKinds.CallsFail : StepKinds.CallsDegraded;
-        var cause = error.Length > 0 ? error : "The destination responds with a status of 500 or higher";
-        return kind.About(edge.Destination, $"{counted}. {cause}");
-    }
-
     /// <summary>
-    /// Moves the proxies that reject their configuration to the front. Such a proxy closes its listeners, so the
-    /// failing checks and calls are only symptoms.
+    /// Moves the causes to the front, because the failing checks and calls are then only symptoms. The other steps keep
+    /// the order of the call's path.
     /// </summary>
     public static IEnumerable<CallStep> CausesFirst(IEnumerable<CallStep> steps) =>
-        steps.OrderBy(static it => it.Kind != StepKinds.ProxyRejecting.Kind);
+        steps.OrderBy(static it => Array.IndexOf(CauseKinds, it.Kind) is >= 0 and var rank ? rank : CauseKinds.Length);
+
+    /// <summary>Why a sidecar cannot open a port; null if it can open all of them, and for a gateway.</summary>
+    internal static string? FindListenError(ProxyStatus proxy) =>
+        proxy is { Kind: ServiceKinds.ConnectProxy, HasNoListener: true, Notes: [.., var error] } ? error : null;
 
     /// <summary>A proxy that has never had a stream may be Consul's own proxy, which uses only the HTTP API.</summary>
     internal static bool HasLostStream(ProxyStatus proxy, DateTimeOffset now) =>

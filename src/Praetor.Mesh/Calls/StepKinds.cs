@@ -10,8 +10,13 @@ namespace Praetor.Mesh.Calls;
 /// </summary>
 internal static class StepKinds
 {
-    private const string CallsRemedy =
-        "If a proxy cannot connect, check the firewalls and the process at that address. If no instance is healthy, start one. Otherwise read the destination's log";
+    /// <summary>The kind of a step that repeats a finding, and therefore has that finding's texts.</summary>
+    public const string Cause = "cause";
+
+    public const string ProtocolRemedy =
+        "If the called service speaks HTTP, set Protocol = \"http\" in its service-defaults config entry";
+
+    private const string CallsRemedy = "Read the log of the destination";
 
     public static readonly CallStep SourceMissing = Critical(
         "source-missing",
@@ -27,10 +32,14 @@ internal static class StepKinds
         "source-declared",
         "The source service has the destination as an upstream, or does not need an upstream"
     );
-    public static readonly CallStep SourceGateway = Warning(
-        "source-gateway",
-        "The source is a gateway. Its listeners and routes were not checked",
-        "Check that the gateway's config entry or one of its routes lists the destination"
+    public static readonly CallStep SourceRouted = Passing(
+        "source-routed",
+        "The gateway has a listener or a route for the destination"
+    );
+    public static readonly CallStep SourceUnrouted = Warning(
+        "source-unrouted",
+        "The gateway has no listener or route for the destination",
+        "Add the destination to the gateway's config entry, or to one of its routes"
     );
     public static readonly CallStep RouteFound = Passing("route-found", "The route leads to these targets");
     public static readonly CallStep IntentionAllows = Passing("intention-allows", "An intention allows the call");
@@ -87,6 +96,11 @@ internal static class StepKinds
         "A proxy rejects its configuration",
         "Remove the rejected setting from the config entry or the registration"
     );
+    public static readonly CallStep ProxyNoListener = Critical(
+        FindingKinds.ProxyNoListener,
+        "A sidecar cannot open a port",
+        "Stop the program that uses the port, or give the sidecar another port. The sidecar keeps trying"
+    );
     public static readonly CallStep ProxyDisconnected = Warning(
         FindingKinds.ProxyDisconnected,
         "A proxy has no xDS stream to its agent",
@@ -122,6 +136,7 @@ internal static class StepKinds
         "Run `praetor gateway update` on the gateway's host, or replace the certificate in its file or config entry. The gateway needs no restart"
     );
     public static readonly CallStep CallsPass = Passing("calls-pass", "The observed calls succeed");
+    public static readonly CallStep ConnectionsPass = CallsPass with { Remedy = ProtocolRemedy };
     public static readonly CallStep CallsUnknown = new()
     {
         Status = CallStep.Unknown,
@@ -153,6 +168,17 @@ internal static class StepKinds
         FindingKinds.CallsDenied,
         "The destination denies most of the observed calls",
         "Allow the calls with an intention, or stop the source service from sending them"
+    );
+    public static readonly CallStep CallsPartlyDenied = Warning(
+        FindingKinds.CallsDenied,
+        "The destination denies some of the observed calls",
+        "Compare the denied requests in the log of the destination's sidecar with the permissions of the intention"
+    );
+    public static readonly CallStep CallsSlow = Warning(
+        FindingKinds.CallsSlow,
+        "Some of the observed calls are slow",
+        "Read the log of the destination. If it is slow by design, set RequestTimeout in its service-resolver to more "
+            + "than 15s"
     );
     public static readonly CallStep Unexamined = Warning("unexamined", "A part of the call could not be examined", "");
 

@@ -26,9 +26,8 @@ public static class CatalogFindings
             from row in failing
             where !RepeatsItsService(row, failing)
             let finding = ReportService(row)
-            select finding.Kind is FindingKinds.ServiceDegraded or FindingKinds.SidecarsDegraded
-            && row.Cause?.ServiceID.Length > 0
-            && isStarting(row.Name)
+            let isDegraded = finding.Kind is FindingKinds.ServiceDegraded or FindingKinds.SidecarsDegraded
+            select (isDegraded || HasNotRun(row.Cause)) && row.Cause?.ServiceID.Length > 0 && isStarting(row.Name)
                 ? finding with
                 {
                     Severity = Finding.Note,
@@ -37,6 +36,10 @@ public static class CatalogFindings
                 : finding;
         return ofServices.Concat((summary.Nodes ?? []).Select(CheckNode).OfType<Finding>());
     }
+
+    /// <summary>An agent's check has an output after its first run. A TTL check has no runs.</summary>
+    private static bool HasNotRun(HealthCheck? check) =>
+        check is { Output: "", Type: not ("" or "ttl" or "maintenance") };
 
     /// <summary>
     /// A sidecar fails together with its service, through an alias check or their node. It gets its own finding only if

@@ -1,87 +1,15 @@
 using Praetor.Mesh.Calls;
 using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
-using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 
 namespace Praetor.Mesh.Findings;
 
 /// <summary>
-/// Creates findings from what proxies report, which no health check sees. <see cref="CallSteps"/> evaluates the calls,
-/// so <c>status</c> and <c>troubleshoot call</c> agree. Pure.
+/// Creates findings from the states that proxies report, which no health check sees. Pure.
 /// </summary>
 public static class MeshFindings
 {
-    // A mesh with a call every few minutes should not alternate between green and unknown.
-    private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(5);
-
-    // Every public gateway gets requests for unknown hosts. They show a fault only if no call has a route for a while.
-    private static readonly TimeSpan UnroutedTimeMin = TimeSpan.FromMinutes(1);
-
-    public static IEnumerable<Finding> CheckCalls(IEnumerable<EdgeTraffic> edges) =>
-        from edge in edges
-        where !edge.HasNoRoute
-        let step = CallSteps.CheckTraffic(edge)
-        where step is { Status: HealthStatus.Warning or HealthStatus.Critical }
-        let isToService = edge.Destination.Length > 0
-        select new Finding
-        {
-            Severity = step.Status,
-            Kind = step.Kind,
-            Problem = $"{edge.Source} -> {(isToService ? edge.Destination : "other clusters")}: {step.Text}",
-            Detail = step.Detail,
-            Remedy = isToService
-                ? $"{step.Remedy}. To check each step, run: praetor troubleshoot call "
-                    + ShellWord.QuoteArguments(edge.Source, edge.Destination)
-                : step.Remedy,
-            Source = edge.Source,
-            Service = edge.Destination,
-        };
-
-    /// <summary>Returns a warning for each gateway or service whose calls all match no route.</summary>
-    public static IEnumerable<Finding> FindMissingRoutes(IEnumerable<EdgeTraffic> edges, DateTimeOffset now) =>
-        from ofSource in edges.GroupBy(static it => it.Source, StringComparer.Ordinal)
-        where ofSource.All(it => it.HasNoRoute || (it.Rate == 0 && !IsWithin(UnroutedTimeMin, it, now)))
-        from edge in ofSource
-        where edge is { HasNoRoute: true, Destination: "", Rate: > 0 }
-        select new Finding
-        {
-            Severity = HealthStatus.Warning,
-            Kind = FindingKinds.CallsNoRoute,
-            Problem = $"{edge.Source}: None of the observed calls matches a route",
-            Detail = $"Last error of a proxy: {edge.LastError}",
-            Remedy =
-                "Compare the host names and paths of the routes with the requests. If the requests are from a scanner "
-                + "and the gateway has no other clients now, no repair is needed",
-            Service = edge.Source,
-        };
-
-    private static bool IsWithin(TimeSpan age, EdgeTraffic edge, DateTimeOffset now) =>
-        now - edge.LastCall.ToDateTimeOffset() < age;
-
-    /// <summary>
-    /// Returns a note if proxies are running but have observed no recent calls, so failures would go unnoticed.
-    /// </summary>
-    public static IEnumerable<Finding> CheckIdleMesh(
-        IEnumerable<ProxyStatus> proxies,
-        IEnumerable<EdgeTraffic> edges,
-        DateTimeOffset now
-    )
-    {
-        var hasCalls = edges.Any(it => !it.HasNoRoute && (it.Rate > 0 || IsWithin(IdleTimeMax, it, now)));
-        if (!hasCalls && proxies.Any(static it => it.State != ProxyStatus.Disconnected))
-        {
-            yield return new Finding
-            {
-                Severity = Finding.Note,
-                Kind = FindingKinds.CallsUnknown,
-                Problem = "It is unknown whether calls in the service mesh work",
-                Detail = StepKinds.CallsUnknown.Text,
-                Remedy = StepKinds.CallsUnknown.Remedy,
-            };
-        }
-    }
-
     /// <summary>One finding for each service and kind, which names the first affected proxy.</summary>
     public static IEnumerable<Finding> CheckProxies(IReadOnlyList<ProxyStatus> proxies, DateTimeOffset now) =>
         proxies
@@ -114,7 +42,7 @@ public static class MeshFindings
         var isRejecting = proxy.State == ProxyStatus.Rejecting;
         if (!isRejecting && !CallSteps.HasExpired(proxy, now))
         {
-            return CheckStream(proxy, now);
+            return CheckListeners(proxy) ?? CheckStream(proxy, now);
         }
 
         var name = proxy.Service.Length > 0 ? proxy.Service : proxy.ID;
@@ -147,6 +75,20 @@ public static class MeshFindings
 
     private static string QuoteFirstNote(ProxyStatus proxy) =>
         string.Join(": ", [$"{proxy.Node}/{proxy.ID}", .. (proxy.Notes ?? []).Take(1)]);
+
+    private static Finding? CheckListeners(ProxyStatus proxy) =>
+        CallSteps.FindListenError(proxy) is { } error
+            ? new Finding
+            {
+                Severity = HealthStatus.Critical,
+                Kind = FindingKinds.ProxyNoListener,
+                Problem = $"A sidecar of {proxy.Service} cannot open a port",
+                Detail = $"{proxy.Node}/{proxy.ID}: {error}",
+                Remedy = StepKinds.ProxyNoListener.Remedy,
+                Service = proxy.Service,
+                Node = proxy.Node,
+            }
+            : null;
 
     private static Finding? CheckStream(ProxyStatus proxy, DateTimeOffset now)
     {

@@ -37,6 +37,13 @@ public sealed partial record Finding
     [JsonField(OmitEmpty = true)]
     public string Source { get; init; } = "";
 
+    /// <summary>
+    /// Whether the destination of these calls may only pass on a fault, for example of its own upstream. It is false if
+    /// a proxy has seen the cause.
+    /// </summary>
+    [JsonField(Ignore = true)]
+    public bool MayBeSymptom { get; init; }
+
     /// <summary>The node that the finding is about.</summary>
     [JsonField(OmitEmpty = true)]
     public string Node { get; init; } = "";

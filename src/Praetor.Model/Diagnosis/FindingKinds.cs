@@ -45,9 +45,11 @@ public static class FindingKinds
     public const string InvalidEntry = "invalid-entry";
     public const string ProxyCertificate = "proxy-certificate";
     public const string ProxyDisconnected = "proxy-disconnected";
+    public const string ProxyNoListener = "proxy-no-listener";
     public const string GatewayDown = "gateway-down";
     public const string GatewayNoListener = "gateway-no-listener";
     public const string GatewayCertificate = "gateway-certificate";
+    public const string GatewayHandshakes = "gateway-handshakes";
     public const string ServiceLost = "service-lost";
     public const string ServiceDown = "service-down";
     public const string SidecarsDown = "sidecars-down";
@@ -61,6 +63,8 @@ public static class FindingKinds
     public const string ServerLost = "server-lost";
     public const string CallsDegraded = "calls-degraded";
     public const string CallsFailedLast = "calls-failed-last";
+    public const string CallsSlow = "calls-slow";
+    public const string ErrorsInvisible = "errors-invisible";
     public const string CallsUnknown = "calls-unknown";
     public const string ServiceDegraded = "service-degraded";
     public const string SidecarsDegraded = "sidecars-degraded";
@@ -82,33 +86,43 @@ public static class FindingKinds
         ProxyRejects,
         InvalidEntry,
         ProxyCertificate,
+        ProxyNoListener,
         GatewayDown,
         GatewayNoListener,
         GatewayCertificate,
+        GatewayHandshakes,
+        Unsynced,
         ServiceLost,
         ServiceDown,
         SidecarsDown,
         CallsFail,
         CallsDenied,
-        Unsynced,
         Dns,
         NodeDown,
         ProxyDisconnected,
         CallsNoRoute,
         CallsDegraded,
         CallsFailedLast,
+        CallsSlow,
         ServerLost,
         ServiceDegraded,
         SidecarsDegraded,
         NodeWarns,
     ];
 
-    /// <summary>Sorts findings by severity, and then by kind. Equal findings keep their order.</summary>
-    public static List<Finding> Ranked(IEnumerable<Finding> findings) =>
+    /// <summary>
+    /// Sorts findings by severity, and then by kind. Equal findings keep their order. The possible causes of failing
+    /// calls are moved above those calls, even if they are less severe.
+    /// </summary>
+    public static List<Finding> Ranked(IEnumerable<Finding> findings)
+    {
+        List<Finding> sorted =
         [
             .. findings
                 .OrderBy(static it => it.Severity != HealthStatus.Critical)
                 .ThenBy(static it => it.Severity == Finding.Note)
                 .ThenBy(static it => Array.IndexOf(Order, it.Kind) is >= 0 and var rank ? rank : Order.Length),
         ];
+        return new FindingCauses(sorted).PutCausesFirst(sorted);
+    }
 }

@@ -36,7 +36,7 @@ public sealed partial record CallStep
     /// </summary>
     public string Service { get; init; } = "";
 
-    /// <summary>A sentence that states the result. All steps of the same kind have the same sentence.</summary>
+    /// <summary>A sentence that states the result. For the kind <c>cause</c>, it is the problem of a finding.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>Supporting facts, such as names, counts, and the output of checks or proxies.</summary>

@@ -17,9 +17,12 @@ public sealed partial record EdgeTraffic
     [JsonField(Ignore = true)]
     public string Destination { get; init; } = "";
 
-    /// <summary>Whether these are the calls that have matched no route. No other edge includes those calls.</summary>
+    /// <summary>
+    /// The outcome of these calls if it is <see cref="Proxies.CallOutcomes.IsUnrouted">unrouted</see>, and otherwise
+    /// empty. No other edge includes such calls.
+    /// </summary>
     [JsonField(Ignore = true)]
-    public bool HasNoRoute { get; init; }
+    public string Unrouted { get; init; } = "";
 
     /// <summary>
     /// Whether all current calls are TCP connections that only the source has counted. The source sees only that the
@@ -54,6 +57,18 @@ public sealed partial record EdgeTraffic
 
     /// <summary>The mean time to an HTTP response in milliseconds, or 0 if there were no HTTP requests.</summary>
     public double MeanMilliseconds { get; init; }
+
+    /// <inheritdoc cref="Proxies.CallCount.RecentRequests"/>
+    [JsonField(Ignore = true)]
+    public double RecentRequests { get; init; }
+
+    /// <inheritdoc cref="Proxies.CallCount.RecentSlowRequests"/>
+    [JsonField(Ignore = true)]
+    public double RecentSlowRequests { get; init; }
+
+    /// <summary>Whether the last calls that have passed are TCP connections, in which no proxy sees a status.</summary>
+    [JsonField(Ignore = true)]
+    public bool HasOnlyConnections { get; init; }
 
     /// <summary>The calls that the destination's proxies have allowed, or null if there were none.</summary>
     public IntentionHits? Allowed { get; init; }

@@ -13,6 +13,12 @@ public sealed partial record CallCount
     /// <summary>Enough for the service, the address and the error of a connection.</summary>
     public const int ErrorLengthMax = 200;
 
+    /// <summary>
+    /// A response that takes longer is slow, unless the timeout of its route has been raised. It is the default
+    /// threshold of the alert rules too.
+    /// </summary>
+    public static readonly TimeSpan SlowTimeMin = TimeSpan.FromSeconds(1);
+
     // Low enough that the sum of all counts that a leader can hold does not overflow.
     private const long NumberMax = 1L << 42;
 
@@ -86,6 +92,17 @@ public sealed partial record CallCount
     /// <summary>The mean time to the response of the HTTP requests in the last interval, or 0 for none.</summary>
     public double Milliseconds { get; init; }
 
+    /// <summary>
+    /// About how many HTTP requests have passed in the last 30 seconds. One interval has too few requests for a
+    /// percentile.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    public double RecentRequests { get; init; }
+
+    /// <summary>How many of <see cref="RecentRequests"/> were <see cref="SlowTimeMin">slow</see>.</summary>
+    [WireField(OmitEmpty = true)]
+    public double RecentSlowRequests { get; init; }
+
     /// <summary>The end of the last interval with a call, in seconds since 1970 by the proxy's clock.</summary>
     public long LastSeconds { get; init; }
 
@@ -100,6 +117,7 @@ public sealed partial record CallCount
     public bool IsValid() =>
         this is { Service: not "*", Total: > 0 and <= NumberMax, Rate: >= 0 and <= NumberMax, LastSeconds: >= 0 }
         && this is { Milliseconds: >= 0 and <= NumberMax, SinceMilliseconds: >= 0, TotalMicroseconds: >= 0 }
+        && this is { RecentRequests: >= 0 and <= NumberMax, RecentSlowRequests: >= 0 and <= NumberMax }
         && (Service.Length > 0 || !IsInbound)
         && (Buckets is null || (Buckets.Count == BucketSeconds.Length && Buckets.All(it => it >= 0 && it <= NumberMax)))
         && Service.Length + Subset.Length + LinkedService.Length <= ProxyTraffic.NamesLengthMax

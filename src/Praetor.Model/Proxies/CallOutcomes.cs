@@ -21,6 +21,9 @@ public static class CallOutcomes
     /// <summary>The client left at once, or left a long poll. That shows neither a success nor a failure.</summary>
     public const string Cancelled = "cancelled";
 
+    /// <summary>A client of a gateway has begun a TLS handshake, and one side has rejected the other.</summary>
+    public const string HandshakeFailed = "handshake-failed";
+
     /// <summary>Servers exchange counts in this order, so add a new outcome at the end.</summary>
     public static readonly ImmutableArray<string> All =
     [
@@ -31,5 +34,12 @@ public static class CallOutcomes
         Timeout,
         Abandoned,
         Cancelled,
+        HandshakeFailed,
     ];
+
+    /// <summary>
+    /// Whether a call with this outcome has ended before the proxy chose a destination. Scanners cause such calls, so
+    /// they never count as failures of a service.
+    /// </summary>
+    public static bool IsUnrouted(string outcome) => outcome is NoRoute or HandshakeFailed;
 }

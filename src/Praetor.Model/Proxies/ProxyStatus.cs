@@ -82,7 +82,7 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public GoTime ReportedAt { get; init; } = GoTime.Zero;
 
-    /// <summary>Whether the proxy has acknowledged a configuration without listeners, or cannot open a port.</summary>
+    /// <summary>Whether the proxy cannot open a port, or is a gateway whose configuration has no listener.</summary>
     [JsonField(Ignore = true)]
     public bool HasNoListener { get; init; }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Envoy.Config.Route.V3;
 using Microsoft.AspNetCore.Http;
+using Praetor.Model.Proxies;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Resources;
 
@@ -18,7 +19,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
 
     public static LocalReply Malformed { get; } = new(400, "Bad Request", "DPE");
 
-    public static LocalReply BadHandshake { get; } = new(400, "", "DPE");
+    public static LocalReply BadHandshake { get; } = new(400, "", "DPE") { IsHandshakeFailure = true };
 
     public static LocalReply Unauthorized { get; } = new(401, "Jwt verification fails", "");
 
@@ -45,6 +46,8 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
 
     public bool IsTimeout { get; init; }
 
+    public bool IsHandshakeFailure { get; init; }
+
     /// <summary>The status for a gRPC call. Null derives it from the HTTP status.</summary>
     public uint? GrpcStatus { get; init; }
 
@@ -57,12 +60,16 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
     public static LocalReply NoCluster(string name) => new(503, "", "NC") { Cause = $"there is no upstream {name}" };
 
     public static LocalReply NoHost(UpstreamCluster cluster) =>
-        new(503, "no healthy upstream", "UH") { Cause = $"no healthy instance of {cluster.Destination.Description}" };
+        new(503, "no healthy upstream", "UH")
+        {
+            Cause = $"{CallErrors.NoHealthyInstance} {cluster.Destination.Description}",
+        };
 
     public static LocalReply Unreachable(Host host, DialException failure) =>
         new(503, Reset + (failure.HasTimedOut ? "connection timeout" : "remote connection failure"), "UF")
         {
-            Cause = $"cannot connect to {host.Cluster.Destination.Description} at {host.Name}: {failure.Message}",
+            Cause =
+                $"{CallErrors.CannotConnect} {host.Cluster.Destination.Description} at {host.Name}: {failure.Message}",
             IsTimeout = failure.HasTimedOut,
         };
 

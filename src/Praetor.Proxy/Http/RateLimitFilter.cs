@@ -1,5 +1,6 @@
 using Envoy.Extensions.Filters.Http.LocalRatelimit.V3;
 using Praetor.Foundation.Limits;
+using Praetor.Model.Proxies;
 using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Http;
@@ -10,7 +11,7 @@ namespace Praetor.Proxy.Http;
 /// </summary>
 internal sealed class RateLimitFilter(LocalRateLimit settings, TimeProvider time) : IRequestFilter
 {
-    private static readonly LocalReply Rejection = LocalReply.RateLimited.Because("a request is over the rate limit");
+    private static readonly LocalReply Rejection = LocalReply.RateLimited.Because(CallErrors.RateLimit);
 
     private readonly double _enforcedShare =
         EnvoyValues.ToFraction(settings.FilterEnabled?.DefaultValue)

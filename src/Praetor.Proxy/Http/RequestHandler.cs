@@ -36,6 +36,7 @@ internal sealed class RequestHandler(
             throw new InvalidOperationException("A connection with HTTP has a chain without.");
         }
 
+        downstream.HasSentRequest = true;
         using var call = new HttpCall(context, downstream, chain, table, time);
         if (table.Logs.Count > 0)
         {

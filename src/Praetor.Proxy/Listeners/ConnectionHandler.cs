@@ -78,11 +78,8 @@ internal sealed class ConnectionHandler(
                 ? OriginalDestination.Read(downstream.Connection.Socket)
                 : null;
             var needsName = listener.NeedsServerName(downstream.Destination);
-            if (needsName && await ClientHello.PeekAsync(downstream.Connection, timeout.Token) is { } hello)
-            {
-                downstream.ServerName = ClientHello.ReadServerName(hello);
-            }
-
+            var hello = needsName ? await ClientHello.PeekAsync(downstream.Connection, timeout.Token) : null;
+            downstream.ServerName = hello is null ? null : ClientHello.ReadServerName(hello);
             if (listener.FindChain(downstream.Destination, downstream.ServerName, downstream.Remote) is not { } chain)
             {
                 var name = downstream.ServerName?.Length > 0 ? $" with the SNI {downstream.ServerName}" : "";
@@ -93,11 +90,9 @@ internal sealed class ConnectionHandler(
 
             if (chain.Tls is { } tls)
             {
-                if (!needsName)
-                {
-                    await ClientHello.PeekAsync(downstream.Connection, timeout.Token);
-                }
-
+                hello = needsName ? hello : await ClientHello.PeekAsync(downstream.Connection, timeout.Token);
+                downstream.HasSentHello = hello is not null;
+                downstream.UncoveredName = hello is null ? null : tls.FindUncoveredName(hello);
                 downstream.Identity = await tls.AcceptAsync(downstream.Connection.StartTls(), timeout.Token);
             }
 
@@ -165,6 +160,13 @@ internal sealed class ConnectionHandler(
         if (chain.Http is { } http)
         {
             await servers.ServeAsync(downstream, http.HeadersKiB, context => requests.ServeAsync(context, downstream));
+
+            // Clients such as curl check the host name only after the handshake, and then close the connection.
+            if (downstream is { HasSentRequest: false, UncoveredName: { } name })
+            {
+                traffic.Failure = HandshakeFailed(downstream, $"no certificate has the host name {name}");
+                reports.CountCall(traffic);
+            }
         }
         else if (chain.Tcp is { } tcp)
         {

@@ -44,6 +44,15 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// </summary>
     public string? ServerName { get; set; }
 
+    /// <summary>Whether the client has begun a TLS handshake with the proxy.</summary>
+    public bool HasSentHello { get; set; }
+
+    /// <summary>Whether the client has sent an HTTP request.</summary>
+    public bool HasSentRequest { get; set; }
+
+    /// <summary>The SNI if none of the listener's certificates covers it, and otherwise null.</summary>
+    public string? UncoveredName { get; set; }
+
     /// <inheritdoc cref="ListenerTable.IsInbound"/>
     public bool IsInbound { get; set; }
 

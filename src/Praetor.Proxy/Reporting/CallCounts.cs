@@ -42,7 +42,8 @@ internal sealed class CallCounts
     /// <param name="series">The labels of the call.</param>
     /// <param name="wait">How long the client of an HTTP request waited. It is null for a TCP connection.</param>
     /// <param name="error">Why the proxy has failed the call; empty if it has not.</param>
-    public void Count(CallSeries series, TimeSpan? wait = null, string error = "")
+    /// <param name="isSlow">Whether the request counts for <see cref="CallCount.RecentSlowRequests"/>.</param>
+    public void Count(CallSeries series, TimeSpan? wait = null, string error = "", bool isSlow = false)
     {
         if (!_counters.TryGetValue(series, out var counter))
         {
@@ -65,6 +66,11 @@ internal sealed class CallCounts
             var bucket = CallCount.BucketSeconds.AsSpan().BinarySearch(waited.TotalSeconds);
             Interlocked.Increment(ref counter.Buckets[bucket >= 0 ? bucket : ~bucket]);
             Interlocked.Add(ref counter.RecentTicks, waited.Ticks);
+        }
+
+        if (isSlow)
+        {
+            Interlocked.Increment(ref counter.RecentSlow);
         }
 
         if (Interlocked.Increment(ref counter.Recent) == 1)
@@ -134,10 +140,14 @@ internal sealed class CallCounts
 
     private sealed class Counter
     {
+        // The time constant of the exponential decay of the recent requests.
+        private const double RecentSeconds = 30;
+
         // These are fields because Interlocked needs them. A call that finishes during a report may add its duration to
         // the adjacent interval.
         public long Recent;
         public long RecentTicks;
+        public long RecentSlow;
         public readonly long[] Buckets = new long[CallCount.BucketSeconds.Length];
 
         // Null if the proxy has failed no call in this interval.
@@ -148,6 +158,7 @@ internal sealed class CallCounts
         private long _totalMicroseconds;
         private long _lastSeconds;
         private string _error = "";
+        private (double All, double Slow, DateTimeOffset At) _requests;
 
         public CallCount Take(CallSeries series, double seconds, DateTimeOffset now)
         {
@@ -158,7 +169,12 @@ internal sealed class CallCounts
             _sinceMilliseconds ??= now.ToUnixTimeMilliseconds();
             var isTimed = series.Outcome == CallOutcomes.Passed && Buckets.Any(static it => it > 0);
             _totalMicroseconds += isTimed ? duration.Ticks / TimeSpan.TicksPerMicrosecond : 0;
-            var isFailure = series.Outcome is CallOutcomes.NoRoute or CallOutcomes.Timeout or CallOutcomes.Abandoned;
+            var isFailure =
+                CallOutcomes.IsUnrouted(series.Outcome)
+                || series.Outcome is CallOutcomes.Timeout or CallOutcomes.Abandoned;
+            var kept = Math.Exp(-Math.Max(0, (now - _requests.At).TotalSeconds) / RecentSeconds);
+            var slow = Interlocked.Exchange(ref RecentSlow, 0);
+            _requests = isTimed ? ((kept * _requests.All) + recent, (kept * _requests.Slow) + slow, now) : default;
             return new CallCount
             {
                 IsInbound = series.IsInbound,
@@ -174,6 +190,8 @@ internal sealed class CallCounts
                 TotalMicroseconds = _totalMicroseconds,
                 Rate = recent / seconds,
                 Milliseconds = recent > 0 ? duration.TotalMilliseconds / recent : 0,
+                RecentRequests = _requests.All,
+                RecentSlowRequests = _requests.Slow,
                 LastSeconds = _lastSeconds,
             };
         }

@@ -50,12 +50,17 @@ internal static class CallEndings
     public static string DescribeError(Traffic traffic, string outcome) =>
         outcome switch
         {
-            CallOutcomes.Failed or CallOutcomes.Timeout or CallOutcomes.NoRoute => traffic.Failure?.Cause ?? "",
+            CallOutcomes.Failed or CallOutcomes.Timeout or CallOutcomes.NoRoute or CallOutcomes.HandshakeFailed =>
+                traffic.Failure?.Cause ?? "",
             CallOutcomes.Abandoned when traffic.Host is { } host =>
                 $"{host.Cluster.Destination.Description} at {host.Name} did not respond before the client gave up",
             CallOutcomes.Abandoned => "the client gave up before the proxy had forwarded the request",
             _ => "",
         };
+
+    /// <summary>An operator who has raised the timeout of a route expects slow responses.</summary>
+    public static bool IsSlow(HttpCall call, TimeSpan wait) =>
+        wait > CallCount.SlowTimeMin && call.Route is { AllowsLongRequests: false };
 
     private static bool IsStream(HttpCall call) =>
         call.Context.Response.ContentLength is null && call.Duration - call.TimeToResponse >= StreamMin;
@@ -66,6 +71,7 @@ internal static class CallEndings
             null or { Cause: "" } => CallOutcomes.Passed,
             { Status: 401 or 403 } or { Flag: Authorizer.DenialFlag } => CallOutcomes.Denied,
             { Flag: "NR" or "NC" } => CallOutcomes.NoRoute,
+            { IsHandshakeFailure: true } => CallOutcomes.HandshakeFailed,
             { IsTimeout: true } => CallOutcomes.Timeout,
             _ => CallOutcomes.Failed,
         };

@@ -43,8 +43,10 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         var outcome = CallEndings.Classify(traffic);
         if (FindSeries(traffic, outcome) is { } series)
         {
-            var wait = traffic is HttpCall call ? call.TimeToResponse ?? call.Duration : (TimeSpan?)null;
-            calls.Count(series, wait, CallEndings.DescribeError(traffic, outcome));
+            var call = traffic as HttpCall;
+            var wait = call?.TimeToResponse ?? call?.Duration;
+            var isSlow = call is not null && CallEndings.IsSlow(call, wait ?? default);
+            calls.Count(series, wait, CallEndings.DescribeError(traffic, outcome), isSlow);
         }
     }
 
@@ -71,8 +73,13 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
             return new(IsInbound: false, cluster.Destination.Target ?? ("", ""), outcome);
         }
 
-        // A health check or a port scan names no destination. Failed handshakes and malformed requests are not counted
-        // either, because any client of a gateway could otherwise raise an alert.
+        if (outcome == CallOutcomes.HandshakeFailed)
+        {
+            return downstream.HasSentHello ? new(IsInbound: false, ("", ""), outcome) : null;
+        }
+
+        // A health check or a port scan names no destination. Malformed requests are not counted either, because any
+        // client of a gateway could otherwise raise an alert.
         var namesDestination = traffic is HttpCall || downstream.ServerName?.Length > 0;
         return namesDestination && outcome is CallOutcomes.NoRoute or CallOutcomes.Denied
             ? new(IsInbound: false, ("", ""), outcome)

@@ -13,6 +13,9 @@ internal sealed record Split(string Cluster, long Weight, HeaderChanges[] Reques
 /// <summary>A compiled route, with its match conditions, destinations and policies. Immutable.</summary>
 internal sealed class RouteEntry
 {
+    // As in Envoy.
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
+
     private const uint FailedStatus = 500;
 
     private readonly Split[] _splits;
@@ -27,7 +30,7 @@ internal sealed class RouteEntry
             it => RequestFilters.ForRoute(it.Value, context)
         );
         Reply = route.Route_ is null ? LocalReply.Direct(route.DirectResponse) : null;
-        Timeout = action.Timeout.TimeoutOr(TimeSpan.FromSeconds(15));
+        Timeout = action.Timeout.TimeoutOr(DefaultTimeout);
         IdleTimeout = action.IdleTimeout?.TimeoutOr(default);
         Retries = action.RetryPolicy is { } policy ? new RetryRules(policy) : null;
         (Rewrite, Hashes) = (new RequestRewrite(route.Match, action), new RequestHashes(action.HashPolicy));
@@ -71,6 +74,9 @@ internal sealed class RouteEntry
 
     /// <summary>Runs from the end of the request to the end of the response, and includes all retries.</summary>
     public TimeSpan Timeout { get; }
+
+    /// <summary>Whether <see cref="Timeout"/> is longer than the default, or is turned off.</summary>
+    public bool AllowsLongRequests => Timeout > DefaultTimeout || Timeout <= TimeSpan.Zero;
 
     /// <summary>How long no data may be transferred; null to use the listener's idle timeout.</summary>
     public TimeSpan? IdleTimeout { get; }

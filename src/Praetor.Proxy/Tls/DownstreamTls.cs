@@ -92,6 +92,14 @@ internal sealed class DownstreamTls
     public bool IsInTrustedDomain(DownstreamIdentity caller) =>
         Array.Exists(_origins, it => caller.Uri.StartsWith(it, StringComparison.Ordinal));
 
+    /// <summary>Returns the SNI of a ClientHello if the listener has certificates for host names, and none covers it.</summary>
+    public string? FindUncoveredName(byte[] hello) =>
+        Identity is null
+        && Listeners.ClientHello.ReadServerName(hello) is { Length: > 0 } name
+        && !SecretNames.Any(it => _findSecret(it)?.Covers(name) == true)
+            ? name
+            : null;
+
     /// <summary>Performs the handshake, and returns the client's identity.</summary>
     /// <exception cref="AuthenticationException">The handshake failed, or the client is not trusted.</exception>
     public async Task<DownstreamIdentity> AcceptAsync(SslStream stream, CancellationToken cancellationToken)

@@ -71,27 +71,28 @@ internal sealed class FindingHandlers(
 
         // The CA's errors can contain parts of its configuration, such as the address of Vault.
         var notSigned = isOperator ? isOfCA[true].ToList() : [];
+        List<Finding> findings =
+        [
+            .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
+            .. CatalogFindings.Examine(catalog, service => starting.Value.Contains(service)),
+            .. Worst(RouteFindings.List(ListRoutes(view).Where(it => permissions.CanRead(it)))),
+            .. Worst(
+                EntryFindings.List(
+                    view.ConfigEntries(null).Value.Where(it => permissions.CanRead(it)),
+                    validateRendering
+                )
+            ),
+            .. Worst(MeshFindings.CheckProxies(registered, now)),
+            .. Worst(CallFindings.CheckCalls(traffic).Concat(CallFindings.CheckUnroutedCalls(traffic, now))),
+            .. CallFindings.CheckIdleMesh(registered, traffic, now),
+            .. SigningFindings.Examine(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
+            .. Worst(LossesFor(permissions, view, events)),
+            .. replication.List(permissions),
+            .. ProxyVersionFindings.Examine(registered),
+        ];
         return new FindingsReply
         {
-            Findings =
-            [
-                .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
-                .. CatalogFindings.Examine(catalog, service => starting.Value.Contains(service)),
-                .. Worst(RouteFindings.List(ListRoutes(view).Where(it => permissions.CanRead(it)))),
-                .. Worst(
-                    EntryFindings.List(
-                        view.ConfigEntries(null).Value.Where(it => permissions.CanRead(it)),
-                        validateRendering
-                    )
-                ),
-                .. Worst(MeshFindings.CheckProxies(registered, now)),
-                .. Worst(MeshFindings.CheckCalls(traffic).Concat(MeshFindings.FindMissingRoutes(traffic, now))),
-                .. MeshFindings.CheckIdleMesh(registered, traffic, now),
-                .. SigningFindings.Examine(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
-                .. Worst(LossesFor(permissions, view, events)),
-                .. replication.List(permissions),
-                .. ProxyVersionFindings.Examine(registered),
-            ],
+            Findings = [.. findings, .. CallFindings.FindInvisibleErrors(findings, traffic)],
             Problems = [.. isOfCA[false]],
         };
     }

@@ -14,8 +14,9 @@ namespace Praetor.Server.Diagnosis;
 /// </summary>
 internal static class LeftNodes
 {
-    /// <summary>The journal shows a revoked node as a node that has left, even if its agent is running.</summary>
-    public const string RevocationAdvice = "If the node was revoked by mistake, run `praetor join -repair` on it.";
+    /// <summary>The journal also shows a node as having left if its agent runs but cannot join again.</summary>
+    public const string RepairAdvice =
+        "If the node has missed a rotation of the gossip key, or was revoked by mistake, run `praetor join -repair` on it.";
 
     private const int NamesMax = 8;
 
@@ -70,8 +71,7 @@ internal static class LeftNodes
             Detail =
                 services.Count > 0 ? $"It had instances of {string.Join(", ", services.Take(NamesMax))}{more}" : "",
             Remedy =
-                (isOverdue ? "" : $"{RevocationAdvice} ")
-                + "Start the node's agent, or read its log. If you have retired the node, run: "
+                $"Start the node's agent, or read its log. {RepairAdvice} If you have retired the node, run: "
                 + $"praetor {retirement} {ShellWord.Quote(departure.Node)}",
             Node = departure.Node,
             Since = Losses.FormatTime(departure),

@@ -47,9 +47,18 @@ internal static class LostServices
         var hasFailed = member.LastOrDefault(it => it.Index < removal.Index)?.Action == "failed";
         if (member.Any(it => it.Index == removal.Index && it.Action == "left"))
         {
+            if (member.Last().Action != "left")
+            {
+                return Lost(
+                    removal,
+                    HealthStatus.Critical,
+                    $"Its node {removal.Node} has returned without the service"
+                );
+            }
+
             var why = hasFailed ? "failed and was removed" : "left the cluster";
             var lost = Lost(removal, HealthStatus.Critical, $"Its node {removal.Node} {why}");
-            return lost with { Remedy = $"{LeftNodes.RevocationAdvice} {lost.Remedy}" };
+            return lost with { Remedy = $"{LeftNodes.RepairAdvice} {lost.Remedy}" };
         }
 
         // Look for a check that was critical at the removal. The cause may be deregister_critical_service_after, or an

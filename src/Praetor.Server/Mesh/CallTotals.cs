@@ -22,7 +22,7 @@ internal sealed class CallTotals(TimeProvider time)
     // Twice what one proxy can report. A service that invents names cannot take the rows of other services.
     private const int RowsOfServiceMax = 2 * ProxyTraffic.CountsMax;
 
-    // A row has up to 20 series, so a scrape has up to 80,000 series and about 12 MB.
+    // A row has up to 21 series, so a scrape has up to 84,000 series and about 12 MB.
     private const int ListedMax = 4_000;
 
     // The longest time between a counter's first report and its arrival, which occurs in a large datacenter.

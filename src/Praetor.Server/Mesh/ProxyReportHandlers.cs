@@ -138,6 +138,6 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
     private RpcResult<ReportedTraffic> ListTraffic(Authorizer permissions) =>
         new ReportedTraffic
         {
-            Edges = TrafficFor(permissions).FindAll(static it => it is { HasNoRoute: false, Destination.Length: > 0 }),
+            Edges = TrafficFor(permissions).FindAll(static it => it is { Unrouted: "", Destination.Length: > 0 }),
         };
 }

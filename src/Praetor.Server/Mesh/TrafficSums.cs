@@ -58,14 +58,14 @@ internal static class TrafficSums
             from count in proxy.Traffic ?? []
             group Readable(count, proxy, permissions) by (
                 Ends: GetEnds(proxy, count),
-                HasNoRoute: count.Failure == CallOutcomes.NoRoute
+                Unrouted: CallOutcomes.IsUnrouted(count.Failure) ? count.Failure : ""
             ) into edge
             where permissions.CanReadTraffic(edge.Key.Ends)
             select Sum(edge, now) with
             {
                 Source = edge.Key.Ends.Source,
                 Destination = edge.Key.Ends.Destination,
-                HasNoRoute = edge.Key.HasNoRoute,
+                Unrouted = edge.Key.Unrouted,
             },
         ];
 
@@ -93,6 +93,10 @@ internal static class TrafficSums
         var error = counts
             .Where(it => it.LastError.Length > 0 && now.ToUnixTimeSeconds() - it.LastSeconds <= ErrorSecondsMax)
             .MaxBy(static it => it.LastSeconds);
+        var passed = counts.Where(static it => it.Outcome == CallOutcomes.Passed).ToList();
+
+        // Only the source knows whether the timeout of its route has been raised.
+        var timed = (outbound.Any() ? outbound : ends[true]).Where(static it => it.Rate > 0).ToList();
         return new EdgeTraffic
         {
             Rate = ends.Max(GetRate),
@@ -105,6 +109,9 @@ internal static class TrafficSums
                 error is not null
                 && !counts.Any(it => it.Outcome == CallOutcomes.Passed && it.LastSeconds >= error.LastSeconds),
             MeanMilliseconds = ComputeMeanMilliseconds(outbound) ?? ComputeMeanMilliseconds(ends[true]) ?? 0,
+            RecentRequests = timed.Sum(static it => it.RecentRequests),
+            RecentSlowRequests = timed.Sum(static it => it.RecentSlowRequests),
+            HasOnlyConnections = passed.MaxBy(static it => it.LastSeconds) is { Buckets: null },
             Allowed = SumHits([.. inbound[false]], now),
             Denied = SumHits([.. inbound[true]], now),
             Subsets =

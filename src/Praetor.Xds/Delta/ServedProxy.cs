@@ -229,7 +229,7 @@ internal sealed class ServedProxy : IDisposable
             SigningKeyID = _acknowledged.SigningKeyId,
             ValidBefore = _acknowledged.Leaf.ValidBefore,
             Traffic = _traffic?.Counts,
-            HasNoListener = _hasNoListener || ListenError.Length > 0,
+            HasNoListener = (_hasNoListener && _described.Kind != ServiceKinds.ConnectProxy) || ListenError.Length > 0,
             Certificate = new[] { _certificate, _traffic?.Certificate }.MinBy(static it => it?.NotAfter),
         };
 

@@ -241,3 +241,75 @@ tests:
         exp_samples:
           - {labels: '{alertname="PraetorCallsSlow",service_name="api"}', value: 1}
           - {labels: '{alertname="PraetorCallsSlow",service_name="search"}', value: 1}
+
+  - name: Slow calls fire by the 95th percentile, and by the median beside long polls
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="tail",le="1"}', values: 0+90x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="tail",le="10"}', values: 0+90x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="tail",le="20"}', values: 0+100x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="tail",le="+Inf"}', values: 0+100x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="rare",le="1"}', values: 0+97x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="rare",le="10"}', values: 0+97x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="rare",le="20"}', values: 0+100x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="rare",le="+Inf"}', values: 0+100x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="polls",le="1"}', values: 0+90x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="polls",le="10"}', values: 0+90x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="polls",le="20"}', values: 0+90x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="polls",le="+Inf"}', values: 0+100x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="both",le="1"}', values: 0+10x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="both",le="10"}', values: 0+90x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="both",le="20"}', values: 0+90x30}
+      - {series: 'praetor_mesh_response_seconds_bucket{service_name="both",le="+Inf"}', values: 0+100x30}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PraetorCallsSlow",service_name="tail"}', value: 1}
+          - {labels: '{alertname="PraetorCallsSlow",service_name="both"}', value: 1}
+
+  - name: Many denied calls fire a warning, and a few do not
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - {series: 'praetor_findings{kind="calls-denied",severity="warning",source="web",service_name="api"}', values: 1+0x30}
+      - {series: 'praetor_mesh_calls_total{source="web",service_name="api",reporter="destination",outcome="passed"}', values: 0+60x30}
+      - {series: 'praetor_mesh_calls_total{source="web",service_name="api",reporter="destination",outcome="denied"}', values: 0+40x30}
+      - {series: 'praetor_mesh_calls_total{source="web",service_name="db",reporter="destination",outcome="passed"}', values: 0+95x30}
+      - {series: 'praetor_mesh_calls_total{source="web",service_name="db",reporter="destination",outcome="denied"}', values: 0+5x30}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="PraetorCallsDegraded",source="web",service_name="api"}', value: 1}
+
+  - name: Failed handshakes fire only if the gateway has no other calls
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - {series: 'praetor_mesh_calls_total{source="scanned",reporter="source",outcome="handshake-failed"}', values: 0+3000x30}
+      - {series: 'praetor_mesh_calls_total{source="scanned",service_name="api",reporter="source",outcome="passed"}', values: 0+1x30}
+      - {series: 'praetor_mesh_calls_total{source="edge",reporter="source",outcome="handshake-failed"}', values: 0+30x30}
+      - {series: 'praetor_mesh_calls_total{source="edge",service_name="api",reporter="source",outcome="passed"}', values: 50+0x30}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PraetorHandshakesFail",source="edge"}', value: 1}
+
+  - name: The warning about a certificate fires until the critical alert does
+    interval: 30s
+    input_series:
+      - {series: praetor_has_leader, values: 1+0x30}
+      - {series: 'praetor_findings{kind="gateway-certificate",severity="warning"}', values: 1+0x19 stale}
+      - {series: 'praetor_findings{kind="gateway-certificate",severity="critical"}', values: _x20 1+0x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m30s
+        exp_samples:
+          - {labels: '{alertname="PraetorCertificateProblem",severity="warning"}', value: 1}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="PraetorCertificateProblem",severity="critical"}', value: 1}

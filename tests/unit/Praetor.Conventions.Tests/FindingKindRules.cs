@@ -60,7 +60,15 @@ public sealed partial class FindingKindRules
         var rule = Rules.Split("- alert: ").Single(it => it.StartsWith(alert, StringComparison.Ordinal));
 
         // The rules for these kinds use the metrics from which the findings are made.
-        List<string> covered = [.. ListPatterns(Rules, "=", "=~"), "no-leader", "no-server", "calls-no-route"];
+        List<string> covered =
+        [
+            .. ListPatterns(Rules, "=", "=~"),
+            "no-leader",
+            "no-server",
+            "calls-no-route",
+            "calls-slow",
+            "gateway-handshakes",
+        ];
 
         Assert.Equal(SelectKinds(covered), SelectKinds(ListPatterns(rule, "!~")));
     }

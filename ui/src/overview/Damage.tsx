@@ -54,7 +54,7 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
   const Icon = finding.Kind === 'calls-unknown' ? CircleHelp : stateIcons[state];
   const title = formatTitle(finding, t);
   // The other findings have a page or a button that leads to the repair.
-  const hasRemedy = Remedy && !Cause && !Source && !ID;
+  const hasRemedy = Remedy && !Cause && !ID && (!Source || finding.Kind === 'errors-invisible');
   return (
     <>
       <div className={`finding ${state}`}>
@@ -112,6 +112,10 @@ export function formatTitle(finding: Finding, t: ReturnType<typeof useText>): st
     'gateway-down': t.gatewayDown(name),
     'gateway-no-listener': t.gatewayNoListener(name),
     'gateway-certificate': t.gatewayCertificate(name),
+    'gateway-handshakes': t.gatewayHandshakes(name),
+    'proxy-no-listener': t.proxyNoListener(name),
+    'calls-slow': t.callsSlow(name),
+    'errors-invisible': t.errorsInvisible(Problem, name),
     'calls-unknown': t.callsUnknown,
     'node-left': t.nodeLeft(name),
     'node-down': t.nodeDown(name),

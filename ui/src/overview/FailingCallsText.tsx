@@ -7,7 +7,8 @@ import { useText } from './messages';
 
 /** The instances may all pass their checks, so the badge does not call the service down or degraded. */
 export function FailingCallsBadge({ calls }: { calls: FailingCalls }) {
-  return <StateBadge state={calls.state} label={useText().failingCalls} />;
+  const t = useText();
+  return <StateBadge state={calls.state} label={calls.finding.Kind === 'calls-slow' ? t.slowCalls : t.failingCalls} />;
 }
 
 /** Names the finding, and leads to its diagnosis. */

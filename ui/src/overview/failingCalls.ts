@@ -22,7 +22,8 @@ export function findFailingCalls(findings: readonly Finding[]): Map<string, Fail
   for (const finding of findings) {
     const { Kind, Severity, Service, Source } = finding;
     if (Severity === 'note') continue;
-    if (!Kind.startsWith('calls-') && !(Severity === 'critical' && proxyKinds.test(Kind))) continue;
+    const isAboutCalls = Kind.startsWith('calls-') || Kind === 'gateway-handshakes';
+    if (!isAboutCalls && !(Severity === 'critical' && proxyKinds.test(Kind))) continue;
     add(Service, Severity, finding);
     add(Source, 'warning', finding);
   }

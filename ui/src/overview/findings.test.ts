@@ -28,3 +28,13 @@ test('the quorum is not listed for a single server, or beside the server that wa
     'server-lost',
   ]);
 });
+
+test('a cause stays above a symptom that is more severe', () => {
+  const ofDatacenter = parseFindings('warning calls-denied', 'critical calls-fail', 'warning service-degraded');
+  expect(listMergedKinds(ofDatacenter, parseFindings('critical disk'))).toEqual([
+    'calls-denied',
+    'calls-fail',
+    'disk',
+    'service-degraded',
+  ]);
+});

@@ -49,7 +49,10 @@ const serverKinds = [
 
 const severities = ['critical', 'warning', 'note'];
 
-/** Within a severity, the findings of the datacenter keep their order, and come before the risks of the servers. */
+/**
+ * The findings of the datacenter keep their order, in which a cause can precede a more severe symptom. Within a
+ * severity, they come before the risks of the servers.
+ */
 export function merged(ofDatacenter: Finding[], status: ClusterStatus | null | undefined): Finding[] {
   const isAlone = status && Math.max(status.Voters, status.VotersExpected) <= 1;
   const hidesQuorum = isAlone || ofDatacenter.some(({ Kind }) => Kind === 'server-lost');
@@ -57,7 +60,11 @@ export function merged(ofDatacenter: Finding[], status: ClusterStatus | null | u
     ({ Kind }) => serverKinds.includes(Kind) && !(Kind === 'quorum' && hidesQuorum),
   );
   const rank = ({ Kind, Severity }: Finding) => (Kind === 'split-brain' ? -1 : severities.indexOf(Severity));
-  return [...ofDatacenter, ...ofServers].sort((a, b) => rank(a) - rank(b));
+  const ranked = [
+    ...ofDatacenter.map((finding, at) => ({ finding, rank: Math.min(...ofDatacenter.slice(at).map(rank)) })),
+    ...ofServers.map((finding) => ({ finding, rank: rank(finding) })),
+  ];
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ finding }) => finding);
 }
 
 /** The path of the page with details about a finding. */

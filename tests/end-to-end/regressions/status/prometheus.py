@@ -13,15 +13,22 @@ from harness.waiting import wait_until
 
 
 class Prometheus:
-    """Scrapes three servers. `interval` replaces all intervals and timeouts of the guide, for example with "5s"."""
+    """Scrapes three servers. `interval` replaces all intervals and timeouts of the guide, for example with "5s".
 
-    def __init__(self, servers, interval=None):
+    With `hurries`, each minute of a rule's wait lasts 3 seconds, and each minute of a window lasts 15 seconds.
+    """
+
+    def __init__(self, servers, interval=None, hurries=False):
         guide = (REPOSITORY / "docs/howto/monitor-with-prometheus.md").read_text()
         files = make_directory()
         token = servers[0].create_token(re.search(r"-rules '(.*?)'", guide, re.S)[1])
         write_file(f"{files}/metrics.token", token["SecretID"])
         shutil.copy(f"{servers[0].config_dir}/tls/servers-ca.pem", files)
-        shutil.copy(REPOSITORY / "deploy/prometheus/alerts.yml", f"{files}/praetor-alerts.yml")
+        rules = (REPOSITORY / "deploy/prometheus/alerts.yml").read_text()
+        if hurries:
+            rules = re.sub(r"for: (\d+)m", lambda it: f"for: {3 * int(it[1])}s", rules)
+            rules = re.sub(r"\[(\d+)m\]", lambda it: f"[{15 * int(it[1])}s]", rules)
+        write_file(f"{files}/praetor-alerts.yml", rules)
         config = textwrap.dedent(re.search(r"```yaml\n(.*?)```", guide, re.S)[1]).replace("/etc/prometheus", files)
         config = re.sub(r"10\.0\.0\.1(\d)", lambda it: servers[int(it[1]) - 1].address, config)
         write_file(f"{files}/prometheus.yml", re.sub(r": \d+s\n", f": {interval}\n", config) if interval else config)

@@ -20,7 +20,9 @@ public sealed class FindingsTests
     [InlineData("", false, "")]
     [InlineData("api1", false, "warning service-degraded api")]
     [InlineData("api1", true, "note service-degraded api")]
-    [InlineData("api1 api2", true, "critical service-down api")]
+    [InlineData("api1:ttl api2:ttl", true, "critical service-down api")]
+    [InlineData("api1:http api2:http", true, "note service-down api")]
+    [InlineData("api1:http api2:http", false, "critical service-down api")]
     [InlineData("api1 api2 proxy1:alias proxy2:alias", false, "critical service-down api")]
     [InlineData("proxy1 proxy2", false, "critical sidecars-down api")]
     [InlineData("api1 proxy1", false, "warning service-degraded api, warning sidecars-degraded api")]
@@ -47,7 +49,8 @@ public sealed class FindingsTests
     [InlineData(10, 0.9, 0, false, "")]
     [InlineData(10, 1, 0, false, "warning calls-degraded")]
     [InlineData(10, 6, 0, false, "critical calls-fail")]
-    [InlineData(10, 0, 5, false, "")]
+    [InlineData(10, 0, 0.9, false, "")]
+    [InlineData(10, 0, 5, false, "warning calls-denied")]
     [InlineData(10, 6, 6, false, "critical calls-denied")]
     [InlineData(0, 0, 0, true, "warning calls-failed-last")]
     [InlineData(0, 0, 0, false, "")]
@@ -69,7 +72,7 @@ public sealed class FindingsTests
 
         Assert.Equal(
             found,
-            string.Concat(MeshFindings.CheckCalls([edge]).Select(static it => $"{it.Severity} {it.Kind}"))
+            string.Concat(CallFindings.CheckCalls([edge]).Select(static it => $"{it.Severity} {it.Kind}"))
         );
     }
 
@@ -77,14 +80,14 @@ public sealed class FindingsTests
     [InlineData(0, "unknown")]
     [InlineData(1, "passing")]
     public void Calls_pass_only_if_some_were_observed(double rate, string status) =>
-        Assert.Equal(status, Assert.Single(CallSteps.CheckTraffic("api", [new() { Rate = rate }])).Status);
+        Assert.Equal(status, Assert.Single(TrafficSteps.Check("api", [new() { Rate = rate }])).Status);
 
     [Theory]
     [InlineData(0, true)]
     [InlineData(5, false)]
     public void Verdict_for_tcp_says_that_only_the_connection_was_verified(double milliseconds, bool isLimited)
     {
-        var step = Assert.Single(CallSteps.CheckTraffic("db", [new() { Rate = 1, MeanMilliseconds = milliseconds }]));
+        var step = Assert.Single(TrafficSteps.Check("db", [new() { Rate = 1, MeanMilliseconds = milliseconds }]));
 
         Assert.Equal(isLimited, step.Detail.Contains("accepts connections", StringComparison.Ordinal));
     }
@@ -94,15 +97,18 @@ public sealed class FindingsTests
     {
         var edge = new EdgeTraffic { Rate = 1, IsUnconfirmed = true };
 
-        Assert.Equal("unknown", Assert.Single(CallSteps.CheckTraffic("db", [edge])).Status);
-        Assert.Empty(MeshFindings.CheckCalls([edge]));
+        Assert.Equal("unknown", Assert.Single(TrafficSteps.Check("db", [edge])).Status);
+        Assert.Empty(CallFindings.CheckCalls([edge]));
     }
 
     [Theory]
-    [InlineData("edge", 30, "")]
-    [InlineData("edge", 90, "warning calls-no-route edge")]
-    [InlineData("other", 30, "warning calls-no-route edge")]
+    [InlineData("no-route", "edge", 30, "")]
+    [InlineData("no-route", "edge", 90, "warning calls-no-route edge")]
+    [InlineData("no-route", "other", 30, "warning calls-no-route edge")]
+    [InlineData("handshake-failed", "edge", 30, "")]
+    [InlineData("handshake-failed", "edge", 90, "warning gateway-handshakes edge")]
     public void Calls_without_a_route_are_reported_only_if_the_gateway_has_no_other_calls(
+        string outcome,
         string routedBy,
         int idleSeconds,
         string found
@@ -113,14 +119,14 @@ public sealed class FindingsTests
         var unrouted = new EdgeTraffic
         {
             Source = "edge",
-            HasNoRoute = true,
+            Unrouted = outcome,
             Rate = 100,
             FailedRate = 100,
         };
 
-        var findings = MeshFindings
-            .FindMissingRoutes([routed, unrouted], now)
-            .Concat(MeshFindings.CheckCalls([unrouted]));
+        var findings = CallFindings
+            .CheckUnroutedCalls([routed, unrouted], now)
+            .Concat(CallFindings.CheckCalls([unrouted]));
 
         Assert.Equal(found, string.Concat(findings.Select(static it => $"{it.Severity} {it.Kind} {it.Service}")));
     }
@@ -136,7 +142,7 @@ public sealed class FindingsTests
 
         Assert.Equal(
             severity,
-            MeshFindings.CheckIdleMesh([new() { State = state }], [edge], now).SingleOrDefault()?.Severity
+            CallFindings.CheckIdleMesh([new() { State = state }], [edge], now).SingleOrDefault()?.Severity
         );
     }
 
@@ -160,7 +166,7 @@ public sealed class FindingsTests
 
         Assert.EndsWith(
             $"call {expected}",
-            Assert.Single(MeshFindings.CheckCalls([edge])).Remedy,
+            Assert.Single(CallFindings.CheckCalls([edge])).Remedy,
             StringComparison.Ordinal
         );
     }

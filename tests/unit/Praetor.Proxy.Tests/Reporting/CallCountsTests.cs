@@ -33,6 +33,16 @@ public sealed class CallCountsTests
     }
 
     [Fact]
+    public void Slow_requests_count_for_longer_than_one_interval_and_then_fade()
+    {
+        var counts = CollectReports(["slow", "slow"], ["slow"]).ConvertAll(it => it[0]);
+
+        Assert.Equal([2, 1.7, 1.3, 1.1], counts.Select(it => Math.Round(it.RecentSlowRequests, 1)));
+        Assert.All(counts, it => Assert.Equal(it.RecentRequests, it.RecentSlowRequests));
+        Assert.Equal(0, CollectReports(["web"])[0][0].RecentSlowRequests);
+    }
+
+    [Fact]
     public void The_largest_report_is_accepted_and_old_series_make_room_for_new_ones()
     {
         string[] many = [.. Enumerable.Range(0, 2000).Select(it => $"{it}".PadRight(ProxyTraffic.NamesLengthMax))];
@@ -102,7 +112,8 @@ public sealed class CallCountsTests
                         it =>
                             counts.Count(
                                 new(IsInbound: true, (it, ""), CallOutcomes.Passed),
-                                TimeSpan.FromMilliseconds(8)
+                                TimeSpan.FromMilliseconds(8),
+                                isSlow: it == "slow"
                             )
                     );
                 }

@@ -15,6 +15,7 @@ public sealed class LossesTests
     [InlineData("leaves c1", "critical Its node c1 left the cluster")]
     [InlineData("fails c1, leaves c1", "critical Its node c1 failed and was removed")]
     [InlineData("fails c1, recovers c1, leaves c1", "critical Its node c1 left the cluster")]
+    [InlineData("leaves c1, returns c1", "critical Its node c1 has returned without the service")]
     [InlineData("leaves c1, dismissed c1", "")]
     [InlineData("leaves c1, dismissed c1, leaves c2", "critical Its node c2 left the cluster")]
     [InlineData("leaves c1, deregisters c2", "")]
@@ -162,6 +163,7 @@ public sealed class LossesTests
         return step switch
         {
             "joins" => [member with { Action = "joined" }, instance with { Action = "created" }],
+            "returns" => [member with { Action = "joined" }],
             "fails" => [member with { Action = "failed" }],
             "recovers" => [member with { Action = "recovered" }],
             "leaves" => [instance, check, member with { Action = "left" }],

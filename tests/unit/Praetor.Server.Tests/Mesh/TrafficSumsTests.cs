@@ -203,7 +203,7 @@ public sealed class TrafficSumsTests
 
         var edges = ComputeSums("", count);
 
-        Assert.Equal(isKept ? [true] : [], edges.Select(static it => it.HasNoRoute));
+        Assert.Equal(isKept ? [true] : [], edges.Select(static it => it.Unrouted == CallOutcomes.NoRoute));
     }
 
     internal static Authorizer CreatePermissions(string policy)

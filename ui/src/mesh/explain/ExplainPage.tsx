@@ -55,12 +55,13 @@ function Explanation(call: Call) {
           steps.filter(({ Status }) => Status === it),
         )[0];
         const status = worst?.Status ?? 'passing';
+        const first = steps[0]?.Kind === 'cause' ? steps[0] : worst;
         return (
           <>
             <div className={`notice ${status}`} role="status">
               <strong>{t[status](call.source, call.destination)}</strong>
-              {worst && <p>{worst.Text}</p>}
-              {worst?.Kind.startsWith('calls-') && <p className="mono">{worst.Detail}</p>}
+              {first && <p>{first.Text}</p>}
+              {first && /^(calls-|cause)/.test(first.Kind) && <p className="mono">{first.Detail}</p>}
             </div>
             <Card title={t.steps}>
               <ol className="items mesh-steps">

@@ -8,7 +8,7 @@ export interface CallStep {
 }
 
 const register = '请使用 connect.sidecar_service 注册该服务，并启动网格代理';
-const connect = '如果网格代理无法连接，请检查防火墙和该地址上的进程；否则请查看目标服务的日志';
+const connect = '请排除网格代理所报告的错误；如果没有这样的错误，请查看目标服务的日志';
 const allow = '请创建指定这两个服务的访问意图以允许调用';
 
 /** The agent sends English texts (StepKinds.cs). They are the fallback for kinds that have no translation here. */
@@ -19,7 +19,8 @@ const chinese: Record<string, [text: string, remedy?: string]> = {
     '请在调用方注册信息的 proxy.upstreams 中添加目标服务',
   ],
   'source-declared': ['调用方已将目标服务声明为上游，或无需声明'],
-  'source-gateway': ['调用方是网关，未检查其监听器和路由', '请确认其配置条目或路由包含目标服务'],
+  'source-routed': ['网关有指向目标服务的监听器或路由'],
+  'source-unrouted': ['网关没有指向目标服务的监听器或路由', '请将目标服务加入网关的配置条目或路由'],
   'route-found': ['路由指向以下目标'],
   'intention-allows': ['访问意图允许此调用'],
   'intention-default-allows': ['没有适用的访问意图，默认策略允许此调用'],
@@ -37,6 +38,7 @@ const chinese: Record<string, [text: string, remedy?: string]> = {
   'certificate-expired': ['某个边车的证书已过期', '请在其 Agent 的日志中查看未签发新证书的原因'],
   'proxy-current': ['网格代理已获得最新配置'],
   'proxy-rejecting': ['某个网格代理拒绝其配置', '请从配置条目或注册信息中移除网格代理指出的内容'],
+  'proxy-no-listener': ['某个边车无法打开端口', '请停止占用该端口的程序，或为边车更换端口'],
   'proxy-disconnected': ['某个网格代理与其 Agent 之间没有 xDS 流', '请确认它正在运行，且能访问 Agent 的 gRPC 端口'],
   'proxy-behind': ['某个网格代理正在等待最新配置', '如果持续如此，请查看其 Agent 的日志'],
   'proxy-unreported': [
@@ -54,7 +56,8 @@ const chinese: Record<string, [text: string, remedy?: string]> = {
   'calls-fail': ['观测到的调用多数失败', connect],
   'calls-degraded': ['观测到的调用部分失败', connect],
   'calls-failed-last': ['最近观测到的调用失败', connect],
-  'calls-denied': ['目标服务拒绝了多数观测到的调用', '请用访问意图允许这些调用，或让调用方停止发送'],
+  'calls-denied': ['目标服务拒绝了观测到的调用', '请用访问意图允许这些调用，或让调用方停止发送'],
+  'calls-slow': ['观测到的调用部分缓慢'],
   unexamined: ['调用的某个环节无法检查'],
 };
 
