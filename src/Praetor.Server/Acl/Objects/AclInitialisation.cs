@@ -90,10 +90,18 @@ internal sealed partial class AclInitialisation(
 
     private async ValueTask<RpcError?> WritePoliciesAsync(StateView view, CancellationToken cancellationToken)
     {
-        foreach (var builtin in Policies.Where(it => view.AclPolicyById(it.ID)?.Rules != it.Rules))
+        foreach (var builtin in Policies)
         {
-            // Replace the rules, which another version may have written. Keep an operator's name and description.
-            var policy = (view.AclPolicyById(builtin.ID) ?? builtin) with
+            // Keep another version's rules if they suffice. A Consul server in a secondary datacenter replicates no
+            // policy at all while the rules of the management policy differ from its own.
+            var stored = view.AclPolicyById(builtin.ID);
+            if (stored is not null && BuiltinPolicies.GrantsAll(stored.Rules, builtin.Rules))
+            {
+                continue;
+            }
+
+            // Keep an operator's name and description.
+            var policy = (stored ?? builtin) with
             {
                 Rules = builtin.Rules,
             };
