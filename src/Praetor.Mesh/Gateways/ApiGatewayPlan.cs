@@ -9,7 +9,7 @@ namespace Praetor.Mesh.Gateways;
 
 /// <summary>
 /// Computes the statuses of api gateways and routes, and the bound entries, from what clients have written. It reads a
-/// stored status only to compare, so the result does not depend on the order of earlier writes. See
+/// stored status only to compare, so only the order of the bound routes depends on earlier writes. See
 /// docs/internals/gateways.md. Pure.
 /// </summary>
 public static class ApiGatewayPlan

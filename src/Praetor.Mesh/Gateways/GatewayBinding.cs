@@ -64,8 +64,11 @@ internal sealed class GatewayBinding
         ];
 
     /// <summary>The bound entry, once all routes were added.</summary>
-    public BoundApiGateway Bound() =>
-        new()
+    public BoundApiGateway Bound()
+    {
+        var stored = _entries.Find(ConfigEntryKinds.BoundApiGateway, Gateway.Name)?.As<BoundApiGateway>();
+        var storedListeners = (stored?.Listeners ?? []).ToLookup(static it => it.Name, StringComparer.Ordinal);
+        return new()
         {
             Name = Gateway.Name,
             Listeners =
@@ -73,7 +76,7 @@ internal sealed class GatewayBinding
                 .. Listeners.Select(listener => new BoundListener
                 {
                     Name = listener.Name,
-                    Routes = ToDistinctList(ListRoutes(listener)),
+                    Routes = KeepOrder(ListRoutes(listener), storedListeners[listener.Name].FirstOrDefault()?.Routes),
                     Certificates = ToDistinctList(listener.Tls.Certificates?.Where(Exists) ?? []),
                 }),
             ],
@@ -82,11 +85,29 @@ internal sealed class GatewayBinding
                 .Distinct()
                 .SelectMany(static route => route.Route.ServiceNames().Select(service => (service, route.Reference)))
                 .GroupBy(static it => it.service, static it => it.Reference, StringComparer.Ordinal)
-                .ToDictionary(static it => it.Key, ToDistinctList, StringComparer.Ordinal),
+                .ToDictionary(
+                    static it => it.Key,
+                    IReadOnlyList<EntryReference>? (it) => KeepOrder(it, stored?.Services?.GetValueOrDefault(it.Key)),
+                    StringComparer.Ordinal
+                ),
         };
+    }
+
+    /// <summary>
+    /// Lists the routes that are already stored in their stored order, and then the new routes. Consul also lists
+    /// routes in the order in which it has bound them, so a migration does not change the config entry.
+    /// </summary>
+    private static List<EntryReference>? KeepOrder(
+        IEnumerable<EntryReference> routes,
+        IReadOnlyList<EntryReference>? stored
+    )
+    {
+        var all = routes.ToList();
+        return ToDistinctList((stored ?? []).Intersect(all).Concat(all));
+    }
 
     /// <summary>Removes duplicates. Returns null instead of an empty list, as Consul does.</summary>
-    private static IReadOnlyList<EntryReference>? ToDistinctList(IEnumerable<EntryReference> references) =>
+    private static List<EntryReference>? ToDistinctList(IEnumerable<EntryReference> references) =>
         references.Distinct().ToList() is { Count: > 0 } all ? all : null;
 
     private IEnumerable<EntryReference> ListRoutes(ApiGatewayListener listener) =>

@@ -87,8 +87,21 @@ public sealed class ApiGatewayPlanTests
         Assert.Null(Find<BoundApiGateway>(settled, "bound-api-gateway").Listeners?[0].Routes);
     }
 
-    private static ConfigEntry Route(string rule) =>
-        Entry("http-route", "r", $"'Parents':[{{'Name':'GW'}}],'Rules':[{rule}]");
+    /// <summary>Bug: the first leader after a migration sorted the routes that Consul had bound.</summary>
+    [Fact]
+    public void Bound_routes_keep_their_order()
+    {
+        const string Rule = "{'Services':[{'Name':'web'}]}";
+
+        var settled = Settle([.. Settle(AllHttp, Gateway, Route(Rule, "b")), Route(Rule, "a")]);
+
+        var bound = Find<BoundApiGateway>(settled, "bound-api-gateway");
+        Assert.Equal(["b", "a"], bound.Listeners?[0].Routes?.Select(static it => it.Name));
+        Assert.Equal(["b", "a"], bound.Services?["web"]?.Select(static it => it.Name));
+    }
+
+    private static ConfigEntry Route(string rule, string name = "r") =>
+        Entry("http-route", name, $"'Parents':[{{'Name':'GW'}}],'Rules':[{rule}]");
 
     /// <summary>The entries after the plan's writes, which must leave nothing to do at a later time.</summary>
     private static List<ConfigEntry> Settle(params ConfigEntry[] entries)
