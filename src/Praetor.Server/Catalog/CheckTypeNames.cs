@@ -11,7 +11,6 @@ internal static class CheckTypeNames
         definition switch
         {
             { AliasNode.Length: > 0 } or { AliasService.Length: > 0 } => "alias",
-            { SessionName.Length: > 0 } => "session",
             _ when definition.Ttl > GoDuration.Zero => "ttl",
             _ when definition.Interval <= GoDuration.Zero => "",
             { Http.Length: > 0 } => "http",

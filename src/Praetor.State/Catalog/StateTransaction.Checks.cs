@@ -63,15 +63,21 @@ public sealed partial class StateTransaction
             return WriteOutcome.Done;
         }
 
-        Schema.Checks.Put(_store, written);
-        IndexTable.SetScoped(_store, IndexTable.Checks, peer, Index);
-        MoveServicesOfCheck(written);
+        PutCheck(written);
         if (present is not null && !NameCase.Same(present.ServiceID, written.ServiceID))
         {
             MoveServicesOfCheck(present);
         }
 
         return WriteOutcome.Done;
+    }
+
+    /// <summary>Stores a check as it is, and advances the indexes of the queries that return it.</summary>
+    private void PutCheck(HealthCheck check)
+    {
+        Schema.Checks.Put(_store, check);
+        IndexTable.SetScoped(_store, IndexTable.Checks, check.PeerName, Index);
+        MoveServicesOfCheck(check);
     }
 
     /// <summary>Writes a check if its ModifyIndex matches. Index 0 requires that the check does not exist.</summary>

@@ -4,61 +4,71 @@ using Praetor.State.Tables;
 
 namespace Praetor.State;
 
-// Checks of the type "session", which pass while their node has a session with a given name.
+// Checks of the type "session", whose status follows the sessions of their node that have a given name. Praetor and
+// Consul apply the same Raft log, so these rules must equal those of Consul 1.22, including the texts and indexes.
 public sealed partial class StateTransaction
 {
-    // Not null while FailSessionChecks is running.
-    private Queue<Session>? _endedSessions;
+    private void PassSessionChecks(Session created)
+    {
+        foreach (var check in View.ChecksSetBy(created))
+        {
+            SetSessionCheck(check, HealthStatus.Passing, $"Session '{created.ID}' in force");
+        }
+    }
 
-    /// <summary>Sets the checks of a destroyed session to critical, unless another session has the same name.</summary>
+    /// <summary>
+    /// Sets the checks of a removed session to critical, even if the node has another session with the same name.
+    /// </summary>
     /// <remarks>
     /// A critical check invalidates further sessions, which can have such checks too. Clients choose the length of that
-    /// chain, so this method uses a queue instead of recursion.
+    /// chain, so this method keeps its own stack instead of using recursion.
     /// </remarks>
     private void FailSessionChecks(Session ended)
     {
-        if (View.ChecksSetBy(ended).Count == 0)
+        var unfinished = new Stack<IEnumerator<Session>>([FailChecksInSteps(ended)]);
+        while (unfinished.TryPeek(out var steps))
         {
-            return;
-        }
-
-        if (_endedSessions is not null)
-        {
-            _endedSessions.Enqueue(ended);
-            return;
-        }
-
-        _endedSessions = new Queue<Session>([ended]);
-        while (_endedSessions.TryDequeue(out var session))
-        {
-            if (!HasSessionNamedLike(session))
+            if (steps.MoveNext())
             {
-                SetSessionChecks(session, HealthStatus.Critical, "The session was destroyed or invalidated");
+                unfinished.Push(FailChecksInSteps(steps.Current));
+            }
+            else
+            {
+                unfinished.Pop().Dispose();
             }
         }
-
-        _endedSessions = null;
     }
 
-    private bool HasSessionNamedLike(Session ended)
+    /// <summary>
+    /// Yields each session that it invalidates, and continues when the checks of that session have failed. A check is
+    /// written after the sessions that depend on it have ended, so its output names the session that began the chain.
+    /// </summary>
+    private IEnumerator<Session> FailChecksInSteps(Session ended)
     {
-        foreach (var session in Schema.SessionsByNode.Prefix(_store, Keys.Create(ended.Node)))
+        foreach (var check in View.ChecksSetBy(ended))
         {
-            if (session.Name == ended.Name)
+            while (InvalidateFirstOfCheck(check.Node, check.CheckID, "is critical") is { } dependent)
             {
-                return true;
+                yield return dependent;
             }
-        }
 
-        return false;
+            SetSessionCheck(check, HealthStatus.Critical, $"Session '{ended.ID}' is invalid");
+        }
     }
 
-    private void SetSessionChecks(Session session, string status, string output)
+    /// <summary>Advances the indexes of the health queries, but keeps the check's ModifyIndex.</summary>
+    private void SetSessionCheck(HealthCheck check, string status, string output)
     {
-        foreach (var check in View.ChecksSetBy(session))
-        {
-            // The write cannot be rejected, because the check is already stored.
-            _ = EnsureCheck(check with { Status = status, Output = output });
-        }
+        // Every write of a service's check copies the current name and tags of the service.
+        var service = Schema.Services.Find(_store, Keys.Create("", check.Node, check.ServiceID))?.Service;
+        PutCheck(
+            check with
+            {
+                Status = status,
+                Output = output,
+                ServiceName = service?.Service ?? check.ServiceName,
+                ServiceTags = service is null ? check.ServiceTags : service.Tags,
+            }
+        );
     }
 }

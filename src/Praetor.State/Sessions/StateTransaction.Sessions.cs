@@ -13,7 +13,7 @@ public sealed partial class StateTransaction
 
     /// <summary>
     /// Creates a session with the ID and fields from the log entry. Its node and checks must exist. No check may be
-    /// critical, unless the session itself sets that check to passing.
+    /// critical, except for a check of the type <c>session</c>, whichever name that check follows.
     /// </summary>
     public WriteOutcome SessionCreate(Session session)
     {
@@ -40,7 +40,7 @@ public sealed partial class StateTransaction
                 return WriteOutcome.Rejected($"Missing check '{id}' registration");
             }
 
-            if (check.Status == HealthStatus.Critical && Schema.FindSessionName(check) != session.Name)
+            if (check.Status == HealthStatus.Critical && Schema.FindSessionName(check) is null)
             {
                 return WriteOutcome.Rejected($"Check '{id}' is in {HealthStatus.Critical} state");
             }
@@ -56,7 +56,7 @@ public sealed partial class StateTransaction
             }
         );
         IndexTable.Set(_store, IndexTable.Sessions, Index);
-        SetSessionChecks(session, HealthStatus.Passing, "The session exists");
+        PassSessionChecks(session);
         return WriteOutcome.Done;
     }
 
@@ -65,12 +65,16 @@ public sealed partial class StateTransaction
     /// </summary>
     public void SessionDestroy(string id)
     {
-        var session = Schema.Sessions.Remove(_store, Keys.Create(id));
-        if (session is null)
+        if (Schema.Sessions.Find(_store, Keys.Create(id)) is { } session)
         {
-            return;
+            RemoveSession(session);
+            FailSessionChecks(session);
         }
+    }
 
+    private void RemoveSession(Session session)
+    {
+        Schema.Sessions.Remove(_store, Keys.Create(session.ID));
         IndexTable.Set(_store, IndexTable.Sessions, Index);
         DeletePreparedQueriesOfSession(session.ID);
         var held = new List<DirEntry>();
@@ -96,41 +100,36 @@ public sealed partial class StateTransaction
                 _lockDelays.Add(new LockDelay(entry.Key, delay));
             }
         }
-
-        FailSessionChecks(session);
     }
 
     private void EndSessionsOfCheck(string node, string check, string what)
     {
-        foreach (var id in CollectIds(Schema.SessionsByCheck.Prefix(_store, Keys.Create(node, check))))
+        while (InvalidateFirstOfCheck(node, check, what) is { } session)
         {
-            Invalidate(id, $"check {check} of node {node} {what}");
+            FailSessionChecks(session);
         }
+    }
+
+    private Session? InvalidateFirstOfCheck(string node, string check, string what)
+    {
+        var sessions = Schema.SessionsByCheck.Prefix(_store, Keys.Create(node, check));
+        return sessions.MoveNext() ? Invalidate(sessions.Current, $"check {check} of node {node} {what}") : null;
     }
 
     private void EndSessionsOfNode(string node)
     {
-        foreach (var id in CollectIds(Schema.SessionsByNode.Prefix(_store, Keys.Create(node))))
+        // The node's checks are already deleted, so the end of these sessions changes no check.
+        foreach (var session in StateView.ToList(Schema.SessionsByNode.Prefix(_store, Keys.Create(node))))
         {
-            Invalidate(id, $"node {node} was deregistered");
+            Invalidate(session, $"node {node} was deregistered");
         }
     }
 
-    private void Invalidate(string id, string reason)
+    /// <summary>Removes a session and returns it. The caller must update the session checks.</summary>
+    private Session Invalidate(Session session, string reason)
     {
-        SessionDestroy(id);
-        (_invalidations ??= []).Add(new Invalidation(id, reason));
-    }
-
-    // Copies the IDs, because the table must not change during the enumeration.
-    private static List<string> CollectIds(TableCursor<Session> sessions)
-    {
-        var ids = new List<string>();
-        foreach (var session in sessions)
-        {
-            ids.Add(session.ID);
-        }
-
-        return ids;
+        RemoveSession(session);
+        (_invalidations ??= []).Add(new Invalidation(session.ID, reason));
+        return session;
     }
 }

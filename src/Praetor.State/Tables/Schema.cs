@@ -255,7 +255,7 @@ internal static partial class Schema
             ? own
             : key.Span.ToArray();
 
-    /// <summary>The name of the sessions that set the check's status; null for any other check.</summary>
+    /// <summary>The possibly empty name of the sessions that set the check's status. Null for other checks.</summary>
     public static string? FindSessionName(HealthCheck check) =>
-        check is { Type: "session", PeerName: "", Definition.SessionName: { Length: > 0 } name } ? name : null;
+        check is { Type: "session", PeerName: "" } ? check.Definition.SessionName : null;
 }

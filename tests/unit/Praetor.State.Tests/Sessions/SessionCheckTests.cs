@@ -12,21 +12,18 @@ public sealed class SessionCheckTests
     public SessionCheckTests() => _state.Register("n");
 
     [Fact]
-    public void Check_passes_until_the_last_session_with_its_name_is_destroyed()
+    public void End_of_one_session_ends_the_sessions_that_depend_on_its_check()
     {
         AddCheck("esm");
-        Assert.False(Create("other", "ESM", dependsOn: "esm").IsDone);
-        Assert.True(Create("first", "esm", dependsOn: "esm").IsDone);
-        Assert.Equal(HealthStatus.Passing, ReadStatus("esm"));
+        Create("first", "esm");
         Create("second", "esm");
         Create("lock", "leader", dependsOn: "esm");
-
-        _state.Apply(transaction => transaction.SessionDestroy("first"));
         Assert.Equal(HealthStatus.Passing, ReadStatus("esm"));
 
-        _state.Apply(transaction => transaction.SessionDestroy("second"));
+        _state.Apply(transaction => transaction.SessionDestroy("first"));
+
         Assert.Equal(HealthStatus.Critical, ReadStatus("esm"));
-        Assert.Empty(_state.Now.SessionList(null).Value);
+        Assert.Equal("second", Assert.Single(_state.Now.SessionList(null).Value).ID);
     }
 
     [Fact]
