@@ -58,6 +58,7 @@ internal static class FilterFields
     private static string EmitValue(FieldModel field) =>
         field.Type.Kind switch
         {
+            _ when field.FilterValue is { } computed => "it." + computed,
             TypeKindModel.Duration => field.GetValue("it") + ".Nanoseconds",
             TypeKindModel.Nullable when field.Type.Element!.Kind == TypeKindModel.Duration => field.GetValue("it")
                 + ".GetValueOrDefault().Nanoseconds",

@@ -31,6 +31,9 @@ internal sealed record FieldModel(string Property, string WireName, TypeModel Ty
     /// <summary>Whether filter expressions cannot select it.</summary>
     public bool IsFilterIgnored { get; init; }
 
+    /// <summary>The property that filter expressions read instead of this one, or null.</summary>
+    public string? FilterValue { get; init; }
+
     /// <summary>The C# expression of its value.</summary>
     public string Value => GetValue("this");
 

@@ -90,6 +90,7 @@ internal static class RecordReading
         var name = Attribute(property, Wire + "FieldNameAttribute");
         var wire = Attribute(property, Wire + "WireFieldAttribute");
         var json = Attribute(property, Wire + "JsonFieldAttribute");
+        var filter = Attribute(property, Filters + "FilterFieldAttribute");
         var type = Type(property.Type);
         return new FieldModel(
             property.Name,
@@ -107,7 +108,8 @@ internal static class RecordReading
         )
         {
             JsonSpelling = Text(json, "Spelling"),
-            IsFilterIgnored = Flag(Attribute(property, Filters + "FilterFieldAttribute"), "Ignore"),
+            IsFilterIgnored = Flag(filter, "Ignore"),
+            FilterValue = Text(filter, "Value"),
         };
     }
 

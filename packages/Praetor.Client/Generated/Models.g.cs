@@ -1302,8 +1302,8 @@ public sealed partial class CatalogService
     public int ServicePort { get; set; }
 
     /// <summary>
-    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
-    /// the default port.
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>. Responses show the
+    /// default port in <c>Port</c>, except for <c>/v1/catalog/node/</c> and <c>/v1/catalog/node-services/</c>.
     /// </summary>
     public IReadOnlyList<NamedPort> ServicePorts { get => field ?? []; set; }
 
@@ -2394,10 +2394,10 @@ public sealed partial class GatewayService
     public string Sni { get => field ?? ""; set; }
 
     /// <summary>
-    /// Whether the gateway keeps the client's <c>Host</c> header. Otherwise, the gateway replaces the header if the
-    /// address of the service instance is a DNS name.
+    /// True if a terminating gateway replaces the <c>Host</c> header for an instance whose address is a DNS name. The
+    /// HTTP API omits the field if the config entry sets <c>DisableAutoHostRewrite</c>.
     /// </summary>
-    public bool DisableAutoHostRewrite { get; set; }
+    public bool AutoHostRewrite { get; set; }
 
     /// <summary>Whether the link comes from the service name <c>*</c> in the gateway's config entry.</summary>
     public bool FromWildcard { get; set; }
@@ -2639,7 +2639,7 @@ public sealed partial class HealthCheckDefinition : ApiObject
 
     /// <summary>
     /// For a check of the type <c>session</c>, the name of a session on the check's node. The check becomes passing
-    /// when a session with this name is created, and critical when the last such session is destroyed or invalidated.
+    /// when a session with this name is created, and critical when any such session is destroyed or invalidated.
     /// </summary>
     public string? SessionName { get; set; }
 }
@@ -5049,8 +5049,8 @@ public sealed partial class ServiceInstance : ApiObject
     public int Port { get; set; }
 
     /// <summary>
-    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
-    /// the default port.
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>. Responses show the
+    /// default port in <c>Port</c>, except for <c>/v1/catalog/node/</c> and <c>/v1/catalog/node-services/</c>.
     /// </summary>
     public IReadOnlyList<NamedPort>? Ports { get; set; }
 
@@ -5201,8 +5201,8 @@ public sealed partial class ServiceRegistration : ApiObject
     public int Port { get; set; }
 
     /// <summary>
-    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
-    /// the default port.
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>. Responses show the
+    /// default port in <c>Port</c>, except for <c>/v1/catalog/node/</c> and <c>/v1/catalog/node-services/</c>.
     /// </summary>
     public IReadOnlyList<NamedPort>? Ports { get; set; }
 
@@ -5592,8 +5592,8 @@ public sealed partial class SidecarRegistration : ApiObject
     public int Port { get; set; }
 
     /// <summary>
-    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
-    /// the default port.
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>. Responses show the
+    /// default port in <c>Port</c>, except for <c>/v1/catalog/node/</c> and <c>/v1/catalog/node-services/</c>.
     /// </summary>
     public IReadOnlyList<NamedPort>? Ports { get; set; }
 

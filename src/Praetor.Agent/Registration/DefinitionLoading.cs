@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
+using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;
@@ -215,14 +216,14 @@ internal sealed partial class DefinitionLoading(
             services.AddPersisted(
                 new ServiceEntry
                 {
-                    Service = service with
+                    Service = NamedPorts.Normalize(service) with
                     {
                         LocallyRegisteredAsSidecar = file.LocallyRegisteredAsSidecar,
                         // Consul saves proxies and gateways without these addresses.
                         TaggedAddresses = ServiceDefinitions.AddFamilyTags(
                             service.TaggedAddresses,
                             service.Address,
-                            service.Port
+                            service.EffectivePort
                         ),
                     },
                     Token = file.Token,

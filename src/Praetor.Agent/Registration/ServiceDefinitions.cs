@@ -10,8 +10,9 @@ namespace Praetor.Agent.Registration;
 internal static class ServiceDefinitions
 {
     /// <summary>The service that a definition describes.</summary>
-    public static NodeService ToService(ServiceDefinition definition) =>
-        new()
+    public static NodeService ToService(ServiceDefinition definition)
+    {
+        var service = new NodeService
         {
             Kind = definition.Kind,
             ID = definition.ID.Length > 0 ? definition.ID : definition.Name,
@@ -20,8 +21,8 @@ internal static class ServiceDefinitions
             Address = definition.Address,
             TaggedAddresses = AddFamilyTags(definition.TaggedAddresses, definition.Address, GetPort(definition)),
             Meta = definition.Meta,
-            Port = GetPort(definition),
-            Ports = definition.Ports is [] ? null : definition.Ports,
+            Port = definition.Port,
+            Ports = definition.Ports,
             SocketPath = definition.SocketPath,
             Weights = definition.Weights ?? new Weights { Passing = 1, Warning = 1 },
             EnableTagOverride = definition.EnableTagOverride,
@@ -33,6 +34,8 @@ internal static class ServiceDefinitions
                 SidecarService = null,
             },
         };
+        return NamedPorts.Normalize(service);
+    }
 
     /// <summary>The definition's only port, or the default among its named ports.</summary>
     public static int GetPort(ServiceDefinition definition) => NamedPorts.GetPort(definition.Port, definition.Ports);

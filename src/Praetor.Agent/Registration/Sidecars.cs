@@ -21,12 +21,15 @@ internal static class Sidecars
     public static int? ChoosePort(ServiceDefinition owner, LocalView view, RegistrationSettings settings)
     {
         var id = GetId(owner.ID.Length > 0 ? owner.ID : owner.Name);
-        if (view.Service(id) is { Service.Port: > 0 } present)
+        if (view.Service(id) is { Service.EffectivePort: > 0 } present)
         {
-            return present.Service.Port;
+            return present.Service.EffectivePort;
         }
 
-        var taken = view.LiveServices.Select(static entry => entry.Service.Port).Append(owner.Port).ToHashSet();
+        var taken = view
+            .LiveServices.Select(static entry => entry.Service.EffectivePort)
+            .Append(ServiceDefinitions.GetPort(owner))
+            .ToHashSet();
         for (var port = settings.SidecarPortMin; port <= settings.SidecarPortMax; port++)
         {
             if (port > 0 && !taken.Contains(port))

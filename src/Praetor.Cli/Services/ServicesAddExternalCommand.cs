@@ -181,7 +181,7 @@ internal sealed class ServicesAddExternalCommand : ApiCommand
     private Differences Compare(NodeService existing, HealthCheckDefinition? stored, HealthCheckDefinition wanted) =>
         new Differences()
             .Compare("-address", existing.Address, _address.Value)
-            .Compare("-port", existing.Port, _port.Value)
+            .Compare("-port", existing.EffectivePort, _port.Value)
             .AddIf((stored?.Tcp, stored?.Http) != (wanted.Tcp, wanted.Http), "-check has another target")
             .Compare("-interval", stored?.Interval, wanted.Interval);
 

@@ -17,7 +17,7 @@ internal sealed class InstanceRecords
         Node = zone.GetRecords(node);
         var isAcrossWan = zone.IsAcrossWan(node);
         var tagged = service.TaggedAddresses;
-        var port = isAcrossWan ? AddressChoice.ChooseWanPort(service.Port, tagged) : service.Port;
+        var port = isAcrossWan ? AddressChoice.ChooseWanPort(service.EffectivePort, tagged) : service.EffectivePort;
         var choice = AddressChoice.Choose(service.Address, tagged, isAcrossWan);
         OwnAddresses = choice.Any.Length > 0 ? Addresses.Parse(choice) : null;
         SrvAddress = (OwnAddresses ?? Node.Addresses).Default;

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using Praetor.Dns.Messages;
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 
@@ -14,10 +15,6 @@ namespace Praetor.Dns.Questions;
 /// </summary>
 internal sealed class NameGrammar(DnsSettings settings)
 {
-    // Values of ServiceSpecificRequest.HealthFilterType.
-    private const int OnlyPassing = 1;
-    private const int NotCritical = 2;
-
     private static readonly List<string> Kinds = ["service", "connect", "virtual", "ingress", "node", "query", "addr"];
 
     /// <summary>The servers of the zone, in its own datacenter.</summary>
@@ -170,7 +167,7 @@ internal sealed class NameGrammar(DnsSettings settings)
             ServiceName = service,
             TagFilter = tag.Length > 0,
             ServiceTags = tag.Length > 0 ? [tag] : null,
-            HealthFilterType = settings.OnlyPassing ? OnlyPassing : NotCritical,
+            HealthFilterType = settings.OnlyPassing ? InstanceFilter.OnlyPassing : InstanceFilter.NotCritical,
         };
 
     private readonly record struct Place(string Datacenter, string Peer);

@@ -21,4 +21,7 @@ public sealed class FilterFieldAttribute : Attribute
 {
     /// <summary>Hides the property from filters.</summary>
     public bool Ignore { get; set; }
+
+    /// <summary>The name of a computed property of the same type, which filters read instead of this one.</summary>
+    public string? Value { get; set; }
 }

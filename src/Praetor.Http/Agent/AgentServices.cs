@@ -20,7 +20,7 @@ internal static class AgentServices
             Service = service.Service,
             Tags = service.Tags ?? [],
             Meta = service.Meta ?? WireMap<string>.Empty,
-            Port = service.Port,
+            Port = service.EffectivePort,
             Ports = service.Ports,
             Address = service.Address,
             SocketPath = service.SocketPath,

@@ -91,7 +91,11 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                     Datacenter = datacenter,
                     ServiceName = exchange.PathRestText(),
                 },
-                static (it, reply) => it.RespondWithJsonListAsync(reply.Services ?? [])
+                static (it, reply) =>
+                    it.RespondWithJsonListAsync(
+                        reply.Services ?? [],
+                        static (json, link) => Normalized.Create(link).WriteJson(json)
+                    )
             );
 
     private ValueTask ServiceNodesAsync(ApiExchange exchange, bool connect)

@@ -43,7 +43,7 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
             (request, datacenter) =>
                 request with
                 {
-                    // A Consul leader drops the named ports, so the default port must already be in Port.
+                    // A client that writes back what it has read sends Port and Ports, which a Consul leader rejects.
                     Service = request.Service is { } service ? NamedPorts.Normalize(service) : null,
                     Datacenter = request.Datacenter.Length > 0 ? request.Datacenter : datacenter,
                     Token = exchange.TokenOr(request.Token),

@@ -13,9 +13,6 @@ namespace Praetor.Http.Catalog;
 /// <summary>Checks, and service instances with their checks: <c>/v1/health/</c>.</summary>
 internal sealed class HealthEndpoints(ApiAgent agent)
 {
-    private const int AllInstances = 0;
-    private const int OnlyPassing = 1;
-
     /// <summary>Larger responses are streamed in parts instead of being shared.</summary>
     private const int SharedInstancesMax = 1_000;
 
@@ -109,7 +106,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
         }
 
         var isValid = TryReadPassing(exchange.Query, out var passing);
-        var health = passing ? OnlyPassing : AllInstances;
+        var health = passing ? InstanceFilter.OnlyPassing : InstanceFilter.AnyHealth;
         var tags = exchange.Query.All("tag").ToArray();
         return Reads.ReadCatalogAsync(
             exchange,

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
+using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
@@ -91,7 +92,7 @@ internal sealed class FederationEndpoints(ApiAgent agent)
             json.WriteStartArray(datacenter);
             foreach (var gateway in gateways ?? [])
             {
-                gateway.WriteJson(json);
+                NamedPorts.ShowDefault(gateway).WriteJson(json);
             }
 
             json.WriteEndArray();

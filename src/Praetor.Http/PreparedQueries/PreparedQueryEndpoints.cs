@@ -7,6 +7,7 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
+using Praetor.Model.Catalog;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 
@@ -155,9 +156,13 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                 it.RespondWithJsonAsync(
                     reply with
                     {
-                        Nodes = agent.TranslatesFrom(reply.Datacenter)
-                            ? reply.Nodes?.Select(WanAddresses.Translate).ToList() ?? []
-                            : reply.Nodes ?? [],
+                        Nodes =
+                        [
+                            .. from instance in reply.Nodes ?? []
+                            select NamedPorts.ShowDefault(
+                                agent.TranslatesFrom(reply.Datacenter) ? WanAddresses.Translate(instance) : instance
+                            ),
+                        ],
                     }
                 )
         );

@@ -188,7 +188,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
                 {
                     Verb = service.Verb,
                     Node = service.Node,
-                    Service = ToInstance(service.Service),
+                    Service = NamedPorts.Normalize(ToInstance(service.Service)),
                 },
             },
             { Check: { } check } => new TxnOp
@@ -206,7 +206,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             Service = service.Service,
             Tags = service.Tags,
             Meta = service.Meta,
-            Port = NamedPorts.GetPort(service.Port, service.Ports),
+            Port = service.Port,
             Ports = service.Ports,
             Address = service.Address,
             SocketPath = service.SocketPath,

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Kv;
+using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 
@@ -29,6 +30,10 @@ internal static class TxnJson
                 json.WritePropertyName("KV"u8);
                 await EntryJson.WriteAsync(exchange, json, entry);
                 json.WriteEndObject();
+            }
+            else if (result.Service is { } service)
+            {
+                (result with { Service = NamedPorts.ShowDefault(service) }).WriteJson(json);
             }
             else
             {

@@ -112,7 +112,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
     private static NodeDump WithLists(NodeDump node) =>
         node with
         {
-            Services = node.Services ?? [],
+            Services = [.. (node.Services ?? []).Select(NamedPorts.ShowDefault)],
             Checks = node.Checks ?? [],
         };
 

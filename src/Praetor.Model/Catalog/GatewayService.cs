@@ -45,10 +45,14 @@ public sealed partial record GatewayService : IRaftIndexed
     [JsonField(OmitEmpty = true)]
     public string Sni { get; init; } = "";
 
-    /// <inheritdoc cref="ConfigEntries.Gateways.LinkedService.DisableAutoHostRewrite"/>
+    /// <summary>
+    /// True if a terminating gateway replaces the <c>Host</c> header for an instance whose address is a DNS name. The
+    /// HTTP API omits the field if the config entry sets <c>DisableAutoHostRewrite</c>.
+    /// </summary>
+    /// <remarks>In an RPC reply, null means true, because Consul 1.16 lacks the field.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
-    public bool DisableAutoHostRewrite { get; init; }
+    public bool? AutoHostRewrite { get; init; }
 
     /// <summary>Whether the link comes from the service name <c>*</c> in the gateway's config entry.</summary>
     [JsonField(OmitEmpty = true)]

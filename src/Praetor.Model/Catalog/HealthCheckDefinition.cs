@@ -126,7 +126,7 @@ public sealed partial record HealthCheckDefinition
 
     /// <summary>
     /// For a check of the type <c>session</c>, the name of a session on the check's node. The check becomes passing
-    /// when a session with this name is created, and critical when the last such session is destroyed or invalidated.
+    /// when a session with this name is created, and critical when any such session is destroyed or invalidated.
     /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]

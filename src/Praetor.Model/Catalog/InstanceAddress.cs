@@ -20,6 +20,6 @@ public static class InstanceAddress
             (wan?.Address ?? own.Address) is { Length: > 0 } ofService ? ofService
             : isRemote && node.TaggedAddresses?.GetValueOrDefault(Wan) is { Length: > 0 } ofNode ? ofNode
             : node.Address;
-        return (host, wan is { Port: not 0 } ? wan.Port : own.Port);
+        return (host, wan is { Port: not 0 } ? wan.Port : own.EffectivePort);
     }
 }

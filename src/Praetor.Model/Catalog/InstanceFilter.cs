@@ -6,8 +6,14 @@ namespace Praetor.Model.Catalog;
 /// <summary>Filters service instances by a request's tags, node metadata and health filter.</summary>
 public static class InstanceFilter
 {
-    private const int OnlyPassing = 1;
-    private const int NotCritical = 2;
+    /// <summary>The <see cref="ServiceSpecificRequest.HealthFilterType"/> that selects all instances.</summary>
+    public const int AnyHealth = 0;
+
+    /// <summary>The health filter of a DNS query, which selects passing instances and those with a warning.</summary>
+    public const int NotCritical = 1;
+
+    /// <summary>The health filter of <c>?passing</c> and of <c>dns_config.only_passing</c>.</summary>
+    public const int OnlyPassing = 2;
 
     /// <summary>Returns the matching instances. Requests that filter only by health share one list.</summary>
     public static IReadOnlyList<CheckServiceNode> Select(
@@ -32,7 +38,7 @@ public static class InstanceFilter
     }
 
     /// <summary>
-    /// Applies <see cref="ServiceSpecificRequest.HealthFilterType"/> to a reply, because servers of Consul before 1.20
+    /// Applies <see cref="ServiceSpecificRequest.HealthFilterType"/> to a reply, because servers of Consul 1.16
     /// ignore it. A list received from another process is always an <see cref="InstanceList"/>.
     /// </summary>
     [return: NotNullIfNotNull(nameof(instances))]

@@ -38,11 +38,12 @@ public sealed partial record NodeService : IRaftIndexed
 
     /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
     [JsonField(OmitEmpty = true)]
+    [FilterField(Value = "EffectivePort")]
     public int Port { get; init; }
 
     /// <summary>
-    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
-    /// the default port.
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>. Responses show the
+    /// default port in <c>Port</c>, except for <c>/v1/catalog/node/</c> and <c>/v1/catalog/node-services/</c>.
     /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]

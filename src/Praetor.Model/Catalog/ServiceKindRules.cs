@@ -42,7 +42,7 @@ public static class ServiceKindRules
 
     private static IEnumerable<string> NativeFaults(NodeService service)
     {
-        if (service is { Connect.Native: true, Port: 0, SocketPath.Length: 0 })
+        if (service is { Connect.Native: true, EffectivePort: 0, SocketPath.Length: 0 })
         {
             yield return "Port or SocketPath must be set for a Connect native service.";
         }
@@ -50,7 +50,7 @@ public static class ServiceKindRules
 
     private static IEnumerable<string> ProxyFaults(NodeService service)
     {
-        if (service is { Port: 0, SocketPath.Length: 0 })
+        if (service is { EffectivePort: 0, SocketPath.Length: 0 })
         {
             yield return "Port or SocketPath must be set for a connect-proxy";
         }
@@ -168,7 +168,7 @@ public static class ServiceKindRules
     {
         var kind = service.Kind;
         var proxy = service.Proxy;
-        if (service.Port == 0 && kind is not (ServiceKinds.IngressGateway or ServiceKinds.ApiGateway))
+        if (service.EffectivePort == 0 && kind is not (ServiceKinds.IngressGateway or ServiceKinds.ApiGateway))
         {
             yield return $"Port must be non-zero for a {kind}";
         }

@@ -55,6 +55,7 @@ public sealed partial record ServiceNode : IRaftIndexed
     public IReadOnlyDictionary<string, string>? ServiceMeta { get; init; }
 
     /// <inheritdoc cref="NodeService.Port"/>
+    [FilterField(Value = "EffectiveServicePort")]
     public int ServicePort { get; init; }
 
     /// <inheritdoc cref="NodeService.Ports"/>

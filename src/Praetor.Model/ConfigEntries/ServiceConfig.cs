@@ -53,8 +53,9 @@ public sealed partial record ServiceConfigRequest : QueryOptions, IServerRequest
 }
 
 /// <summary>The settings that config entries define for a service's proxy.</summary>
+/// <remarks>Only an agent's files have this record as JSON. Later releases of Consul write more fields there.</remarks>
 [WireRecord]
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ServiceConfigResponse : QueryMeta
 {
     /// <summary>Settings for the proxy itself, such as Envoy.</summary>
@@ -88,7 +89,7 @@ public sealed partial record ServiceConfigResponse : QueryMeta
 
 /// <summary>The settings that config entries define for one upstream of a proxy.</summary>
 [WireRecord]
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record UpstreamSettings
 {
     /// <summary>The upstream service, or <c>*</c> for all upstreams that are not listed by name.</summary>

@@ -44,8 +44,8 @@ public sealed partial record ServiceSpecificRequest : QueryOptions, IServerReque
     public bool TagFilter { get; init; }
 
     /// <summary>
-    /// 0 selects all instances, 1 selects passing instances, and 2 excludes critical instances. Consul added this field
-    /// in version 1.20.
+    /// 0 selects all instances, 1 excludes critical instances, and 2 selects passing instances. Consul 1.16 lacks this
+    /// field.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public int HealthFilterType { get; init; }

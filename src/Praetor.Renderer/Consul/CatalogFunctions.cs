@@ -200,15 +200,24 @@ internal static class CatalogFunctions
                 .Members()
                 .Select(static it => it.Value)
                 .OrderBy(static it => it.At("Service").Text(), ByteOrder)
-                .ThenBy(static it => it.At("ID").Text(), ByteOrder);
+                .ThenBy(static it => it.At("ID").Text(), ByteOrder)
+                .Select(static it => Record(ConsulTypes.NodeService, it, ("Port", FindPort(it))));
             return Record(
                 ConsulTypes.NodeWithServices,
                 json,
                 (
                     "Services",
-                    json.IsAbsent() ? ConsulTypes.NodeServices.Zero : ReadList(ConsulTypes.NodeServices, services)
+                    json.IsAbsent() ? ConsulTypes.NodeServices.Zero : ToList(ConsulTypes.NodeServices, services)
                 )
             );
         }
+
+        // This endpoint omits Port if the instance has named ports.
+        private static JsonElement FindPort(JsonElement service) =>
+            service
+                .At("Ports")
+                .Items()
+                .FirstOrDefault(static it => it.At("Default").ValueKind == JsonValueKind.True, service)
+                .At("Port");
     }
 }

@@ -103,20 +103,20 @@ internal static class ConsulTypes
 
     public static GoType Nodes { get; } = GoType.CreateList(Node);
 
-    public static GoType NodeServices { get; } =
-        GoType.CreateList(
-            Struct(
-                "*dependency.CatalogNodeService",
-                [
-                    .. Strings("ID Service"),
-                    ("Tags", Tags),
-                    ("Meta", StringMap),
-                    ("Port", GoType.Int),
-                    .. Strings("Address"),
-                    ("EnableTagOverride", GoType.Bool),
-                ]
-            )
+    public static GoType NodeService { get; } =
+        Struct(
+            "*dependency.CatalogNodeService",
+            [
+                .. Strings("ID Service"),
+                ("Tags", Tags),
+                ("Meta", StringMap),
+                ("Port", GoType.Int),
+                .. Strings("Address"),
+                ("EnableTagOverride", GoType.Bool),
+            ]
         );
+
+    public static GoType NodeServices { get; } = GoType.CreateList(NodeService);
 
     public static GoType NodeWithServices { get; } =
         Struct("*dependency.CatalogNode", ("Node", Node), ("Services", NodeServices));

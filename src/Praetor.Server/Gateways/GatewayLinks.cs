@@ -133,7 +133,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
                 CertFile = service.CertFile,
                 KeyFile = service.KeyFile,
                 Sni = service.Sni,
-                DisableAutoHostRewrite = service.DisableAutoHostRewrite,
+                AutoHostRewrite = !service.DisableAutoHostRewrite,
             };
 
     private static GatewayService CreateLink(ConfigEntry gateway, string service) =>

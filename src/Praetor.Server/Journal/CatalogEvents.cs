@@ -97,7 +97,7 @@ internal static class CatalogEvents
         );
 
     private static string FormatAddress(NodeService service) =>
-        service.Port == 0 ? service.Address : $"{service.Address}:{service.Port}";
+        service.EffectivePort == 0 ? service.Address : $"{service.Address}:{service.EffectivePort}";
 
     private static string FormatMap(IReadOnlyDictionary<string, string>? map) =>
         $"[{string.Join(", ", map?.Select(static it => $"{it.Key}={it.Value}") ?? [])}]";

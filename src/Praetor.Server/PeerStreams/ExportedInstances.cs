@@ -56,7 +56,7 @@ internal static class ExportedInstances
                     Service = service + ProxySuffix,
                     Address = gateway.Address,
                     TaggedAddresses = gateway.TaggedAddresses,
-                    Port = gateway.Port,
+                    Port = gateway.EffectivePort,
                     SocketPath = gateway.SocketPath,
                     Weights = gateway.Weights,
                     Proxy = new() { DestinationServiceName = service, DestinationServiceID = service + number },

@@ -188,10 +188,9 @@ internal static class ImportRules
     }
 
     private static NodeService Rewritten(string peer, NodeService service, bool dropsPorts) =>
-        ExportedInstances.WithoutVirtualAddress(service) with
+        ExportedInstances.WithoutVirtualAddress(RewritePorts(service, dropsPorts)) with
         {
             PeerName = peer,
-            Ports = dropsPorts || NamedPorts.Validate(service.Port, service.Ports) is not null ? null : service.Ports,
             Weights =
                 service.Weights is { } weights && weights.ValidateRange() is null
                     ? weights
@@ -212,6 +211,16 @@ internal static class ImportRules
             CreateIndex = 0,
             ModifyIndex = 0,
         };
+
+    /// <summary>An instance whose named ports cannot be stored keeps its default port as its only port.</summary>
+    private static NodeService RewritePorts(NodeService service, bool dropsPorts) =>
+        dropsPorts || NamedPorts.Validate(service.Port, service.Ports) is not null
+            ? service with
+            {
+                Port = service.EffectivePort,
+                Ports = null,
+            }
+            : NamedPorts.Normalize(service);
 
     private static HealthCheck Rewritten(HealthCheck check, Node node, NodeService service) =>
         new()

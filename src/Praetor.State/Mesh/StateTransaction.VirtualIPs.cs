@@ -79,7 +79,7 @@ public sealed partial class StateTransaction
 
         if (new ServiceRecord(node, service).ProxiedName is { Length: > 0 } name)
         {
-            return WithOwnerAddresses(service, [(VirtualAddressTag, name)], service.Port);
+            return WithOwnerAddresses(service, [(VirtualAddressTag, name)], service.EffectivePort);
         }
 
         if (service.Kind != ServiceKinds.TerminatingGateway || !IsFeatureEnabled(FeatureFlags.GatewayVirtualIPs))

@@ -24,7 +24,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
         var settings = new FreeSettings(service.Proxy.Config, context);
         List<BindAddress> all = IsSet("no_default_bind")
             ? []
-            : [new("default", service.Address.Length > 0 ? service.Address : "0.0.0.0", service.Port)];
+            : [new("default", service.Address.Length > 0 ? service.Address : "0.0.0.0", service.EffectivePort)];
         if (IsSet("bind_tagged_addresses") && service.TaggedAddresses is { } tagged)
         {
             // Skip the virtual IPs of a terminating gateway's services, because no host can bind them.

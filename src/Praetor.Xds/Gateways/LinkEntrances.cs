@@ -93,7 +93,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             var query = new MeshInstancesQuery(Service, "", subset.Filter) { IsBehindGateway = true };
             var instances = new LoadAssignment(name, query) { OnlyPassing = subset.OnlyPassing };
             var route = ChainRoutes.ToCluster(name);
-            route.Route_.AutoHostRewrite = !Link.DisableAutoHostRewrite;
+            route.Route_.AutoHostRewrite = Link.AutoHostRewrite ?? true;
             route.Route_.Timeout = ChainRoutes.ToTimeout(resolver.RequestTimeout);
             route.Route_.HashPolicy.Add(ChainRoutes.BuildHashPolicies(resolver.LoadBalancer));
             yield return BuildEntrance(

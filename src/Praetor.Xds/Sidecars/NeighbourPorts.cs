@@ -109,7 +109,7 @@ public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
 
     private static IEnumerable<int> ListPorts(NodeService proxy) =>
         [
-            proxy.Port,
+            proxy.EffectivePort,
             proxy.Proxy.LocalServicePort,
             proxy.Proxy.Mode == CentralConfig.Transparent ? OutboundListener.GetPort(proxy.Proxy) : 0,
             .. (proxy.Proxy.Upstreams ?? []).Select(static it => it.LocalBindPort),

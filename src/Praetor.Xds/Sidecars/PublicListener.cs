@@ -5,6 +5,7 @@ using Envoy.Extensions.Filters.Network.ConnectionLimit.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Mesh.Chains;
 using Praetor.Mesh.Entries;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Authorization;
@@ -120,7 +121,9 @@ internal sealed class PublicListener(
             chain.Filters.Add(style.Tcp(context, Name, Inbound.LocalCluster));
         }
 
-        var port = _settings.Number("bind_port", ushort.MaxValue) is > 0 and var bound ? bound : proxy.Service.Port;
+        var port = _settings.Number("bind_port", ushort.MaxValue) is > 0 and var bound
+            ? bound
+            : proxy.Service.EffectivePort;
         var address =
             port == 0 && proxy.Service.SocketPath.Length > 0
                 ? Basics.CreatePipe(proxy.Service.SocketPath)

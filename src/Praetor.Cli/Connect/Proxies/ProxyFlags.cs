@@ -191,7 +191,7 @@ public sealed record ProxyChoice
                 Kind = service.Kind,
                 ID = service.ID,
                 Service = service.Service,
-                Port = service.Port,
+                Port = service.EffectivePort,
                 Proxy = AgentServiceProxy.From(service.Proxy),
                 Datacenter = node.Datacenter,
             }

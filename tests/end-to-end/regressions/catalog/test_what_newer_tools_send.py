@@ -105,6 +105,9 @@ def test_what_newer_tools_send():
     outside.wait_until(
         lambda: find_values(outside.routes, "auto_host_rewrite") == [0], "the gateway keeps the Host header"
     )
+    assert "HostRewrite" not in agent.get("/v1/catalog/gateway-services/exit").text, "Consul omits a false value"
+    write_config_entry(agent, "terminating-gateway", "exit", Services=[{"Name": "synced"}])
+    assert agent.get("/v1/catalog/gateway-services/exit").json[0]["AutoHostRewrite"], "the default is true"
 
     backups = make_directory()
     settings = {

@@ -283,7 +283,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
             ServiceName = "web",
             MinQueryIndex = index,
             MaxQueryTime = wait,
-            HealthFilterType = onlyPassing ? 1 : 0,
+            HealthFilterType = onlyPassing ? InstanceFilter.OnlyPassing : InstanceFilter.AnyHealth,
             Filter = filter,
             Token = token,
         };

@@ -50,15 +50,7 @@ public sealed class ResponderTests
             new() { Name = "Metrics", Port = 9090 },
             new() { Name = "query", Port = 81 },
         ];
-        _catalog.Add(
-            _catalog.AddNode("a", "10.1.0.1"),
-            new NodeService
-            {
-                Service = "web",
-                Port = 80,
-                Ports = ports,
-            }
-        );
+        _catalog.Add(_catalog.AddNode("a", "10.1.0.1"), new NodeService { Service = "web", Ports = ports });
         _catalog.Add("b", "10.1.0.2", "web", 80);
 
         Assert.Equal([$"{name}. 0 SRV 1 1 {port} a.node.dc1.consul."], Ask(name, RecordType.Srv).Answers);

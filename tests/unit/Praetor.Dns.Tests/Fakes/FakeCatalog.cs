@@ -130,7 +130,10 @@ public sealed class FakeCatalog : IServerLink
                     && instance.Checks!.All(check =>
                         IsConsul
                         || check.Status == HealthStatus.Passing
-                        || (request.HealthFilterType == 2 && check.Status == HealthStatus.Warning)
+                        || (
+                            request.HealthFilterType == InstanceFilter.NotCritical
+                            && check.Status == HealthStatus.Warning
+                        )
                     )
                 ),
             ]),

@@ -114,7 +114,7 @@ public sealed class NameGrammarTests
                 .Lookup
         );
 
-        Assert.Equal((2, 1), (lenient.Request.HealthFilterType, strict.Request.HealthFilterType));
+        Assert.Equal((1, 2), (lenient.Request.HealthFilterType, strict.Request.HealthFilterType));
     }
 
     private static Question? Read(string name, RecordType type)

@@ -1,9 +1,11 @@
+using System.IO.Compression;
 using System.Text.Json;
 
 namespace Praetor.Model.Tests.Captures;
 
 /// <summary>
-/// Bytes recorded from Consul 1.16.4: what its log, its snapshots and its RPC hold. Named by id in failures.
+/// Bytes recorded from Consul: what its log, its snapshots and its RPC hold. Named by id in failures. The lists whose
+/// names begin with <c>Later</c> come from Consul 1.19.2 and 1.22, and all others from Consul 1.16.4.
 /// </summary>
 /// <param name="Id">For example <c>raft-log/0031</c>.</param>
 /// <param name="Kind">The command, record or method.</param>
@@ -33,10 +35,18 @@ internal sealed record Capture(string Id, string Kind, byte[] Bytes, byte[]? Rep
     /// <summary>One call of <c>AutoEncrypt.Sign</c>, and one of <c>AutoConfig.InitialConfiguration</c>.</summary>
     public static IReadOnlyList<Capture> AutoConfig { get; } = Load("autoconfig.jsonl", "method", "request", skip: 0);
 
+    public static IReadOnlyList<Capture> LaterLog { get; } = Load("later-raft-log.jsonl.gz", "kind", "hex", skip: 1);
+
+    public static IReadOnlyList<Capture> LaterSnapshot { get; } = Load("later-snapshot.jsonl.gz", "kind", "hex", skip: 1);
+
+    public static IReadOnlyList<Capture> LaterRpc { get; } = Load("later-rpc.jsonl.gz", "method", "request", skip: 0);
+
     private static List<Capture> Load(string file, string kind, string bytes, int skip)
     {
         var captures = new List<Capture>();
-        foreach (var line in File.ReadLines(Path.Combine(DirectoryPath, file)))
+        using var stored = File.OpenRead(Path.Combine(DirectoryPath, file));
+        using var lines = new StreamReader(Path.GetExtension(file) == ".gz" ? new GZipStream(stored, CompressionMode.Decompress) : stored);
+        while (lines.ReadLine() is { } line)
         {
             using var row = JsonDocument.Parse(line);
             var root = row.RootElement;

@@ -67,6 +67,22 @@ internal static class Reencoding
         ["PreparedQuery"] = Record<PreparedQuery>,
     };
 
+    public static readonly SortedList<string, Again> OfLaterLog = new(OfLog, StringComparer.Ordinal)
+    {
+        ["ConfigEntry"] = Record<ConfigEntryRequest>,
+        ["FederationState"] = Record<FederationStateRequest>,
+    };
+
+    public static readonly SortedList<string, Again> OfLaterSnapshot = new(OfSnapshot, StringComparer.Ordinal)
+    {
+        ["ACLTokenSet"] = Record<AclToken>,
+        ["ACLPolicySet"] = Record<AclPolicy>,
+        ["ACLRoleSet"] = Record<AclRole>,
+        ["ACLBindingRuleSet"] = Record<AclBindingRule>,
+        ["ConfigEntry"] = Record<ConfigEntryRequest>,
+        ["FederationState"] = Record<FederationStateRequest>,
+    };
+
     public static (Again Request, Again Reply) ForMethod(string name) =>
         ServerMethods.Find(name) is { } method ? ForMethod((dynamic)method) : throw new KeyNotFoundException(name);
 

@@ -22,6 +22,7 @@ public sealed class NewerCatalogFieldsTests
     {
         Node = "n",
         CheckID = "alive",
+        Type = "session",
         Definition = new() { SessionName = "esm" },
     };
 
@@ -31,6 +32,7 @@ public sealed class NewerCatalogFieldsTests
     [InlineData("'Connect':{'Native':true},'Ports':[{'Name':'a','Port':80,'Default':true}]", null)]
     [InlineData("'Port':81,'Ports':[{'Name':'a','Port':80,'Default':true}]", "Port differs from the default port")]
     [InlineData("'Ports':[{'Name':'a','Port':80}]", "exactly one port")]
+    [InlineData("'Ports':[{'Name':' ','Port':80,'Default':true}]", "Ports.Name cannot be empty")]
     [InlineData("'Ports':[{'Name':'a','Port':65536,'Default':true}]", "between 1 and 65535")]
     [InlineData("'Ports':[{'Name':'a','Port':80,'Default':true},{'Name':'A','Port':81}]", "more than once")]
     [InlineData(
@@ -41,13 +43,14 @@ public sealed class NewerCatalogFieldsTests
         "'Kind':'connect-proxy','Port':80,'Proxy':{'DestinationServiceName':'a','Upstreams':[{'DestinationName':'b','LocalBindPort':1,'DestinationPort':'http'}]}",
         "DestinationPort is unsupported"
     )]
-    public void Ports_are_validated_and_the_default_becomes_the_port(string fields, string? error)
+    public void Ports_are_validated_and_never_stored_beside_Port(string fields, string? error)
     {
         var result = CatalogRules.Apply(OnNode with { Service = ServiceWith(fields) });
 
         if (error is null)
         {
-            Assert.Equal(80, result.Value.Service?.Port);
+            var service = Assert.IsType<NodeService>(result.Value.Service);
+            Assert.Equal((service.Ports is null ? 80 : 0, 80), (service.Port, service.EffectivePort));
         }
         else
         {
@@ -90,9 +93,9 @@ public sealed class NewerCatalogFieldsTests
     }
 
     [Theory]
-    [InlineData(false, 2)]
-    [InlineData(true, null)]
-    public void Import_keeps_named_ports_unless_a_Consul_server_is_a_member(bool hasConsulServer, int? count)
+    [InlineData(false, 0, 2)]
+    [InlineData(true, 80, null)]
+    public void Import_keeps_named_ports_unless_a_Consul_server_is_a_member(bool hasConsulServer, int port, int? count)
     {
         var sent = new CheckServiceNode
         {
@@ -102,7 +105,7 @@ public sealed class NewerCatalogFieldsTests
 
         var imported = Assert.Single(ImportRules.Rewritten("east", [sent], hasConsulServer)).Service;
 
-        Assert.Equal((80, count), (imported.Port, imported.Ports?.Count));
+        Assert.Equal((port, count), (imported.Port, imported.Ports?.Count));
     }
 
     private static NodeService ServiceWith(string fields) =>

@@ -63,15 +63,16 @@ public sealed class TerminatingProxyTests
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void DisableAutoHostRewrite_keeps_the_Host_header(bool keepsHost)
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    [InlineData(null, true)]
+    public void Host_header_is_rewritten_unless_the_link_forbids_it(bool? field, bool rewrites)
     {
-        var link = Links("a")[0] with { DisableAutoHostRewrite = keepsHost };
+        var link = Links("a")[0] with { AutoHostRewrite = field };
 
         var routes = Assert.Single(new RenderedGateway(Kind, new([AllHttp]) { Links = [link] }).Routes);
 
-        Assert.Equal(!keepsHost, routes.VirtualHosts[0].Routes[0].Route_.AutoHostRewrite);
+        Assert.Equal(rewrites, routes.VirtualHosts[0].Routes[0].Route_.AutoHostRewrite);
     }
 
     [Fact]
