@@ -3,7 +3,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
 using Praetor.Model.Versions;
-using static System.FormattableString;
 
 namespace Praetor.Agent.Diagnosis;
 
@@ -22,15 +21,16 @@ internal static class ClusterVersionFindings
                 Kind = FindingKinds.ServerTooOld,
                 Problem = conflict,
                 Remedy =
-                    "Upgrade or stop that server, or change the records that this command lists: praetor operator downgrade-check",
+                    "Upgrade or migrate that server, or change the records that this command lists: praetor operator downgrade-check -consul=RELEASE",
             };
         }
 
+        var level = FeatureLevel.FromVersion(status.Version, status.ConsulRelease);
         List<string> older =
         [
             .. from member in members
             where member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == MemberRoles.Client
-            where MemberVersion.ReadClusterVersion(member.Tags) < status.Version
+            where MemberVersion.ReadLevel(member.Tags) < level
             select member.Name,
         ];
         if (older.Count > 0)
@@ -39,9 +39,8 @@ internal static class ClusterVersionFindings
             {
                 Severity = HealthStatus.Warning,
                 Kind = FindingKinds.OlderAgents,
-                Problem = Invariant(
-                    $"Client agents do not support cluster version {status.Version}, and ignore its access rules and other features: {ClusterFindings.FormatList(older)}"
-                ),
+                Problem =
+                    $"Client agents do not support cluster {level}, and ignore its access rules and other features: {ClusterFindings.FormatList(older)}",
                 Remedy = "Upgrade these agents before you use newer features. See docs/compatibility/promise.md",
             };
         }
@@ -52,7 +51,7 @@ internal static class ClusterVersionFindings
             {
                 Severity = Finding.Note,
                 Kind = FindingKinds.VersionHeld,
-                Problem = Invariant($"An operator holds the cluster at version {status.Version}"),
+                Problem = $"An operator holds the cluster at {level}",
                 Remedy = "To allow newer features, run: praetor operator cluster-version -release",
             };
         }

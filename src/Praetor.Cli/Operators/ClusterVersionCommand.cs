@@ -16,7 +16,7 @@ internal sealed class ClusterVersionCommand : ApiCommand
         _hold = Flags.AddString(
             "hold",
             "",
-            "Lowers the cluster to this version, holds it there, and makes every server take a snapshot."
+            "Lowers the cluster to this cluster version or Consul release, holds it there, and makes every server take a snapshot."
         );
         _release = Flags.AddBool("release", false, "Releases the hold, so that the leader can raise the version.");
     }
@@ -26,7 +26,7 @@ internal sealed class ClusterVersionCommand : ApiCommand
     protected override string Description =>
         """
             Shows the cluster version, which determines the features that the servers
-            accept. Consul 1.16 supports version 0, and Praetor 1.0 supports version 1.
+            accept. Consul supports version 0, and Praetor 1.0 supports version 1.
 
                 $ praetor operator cluster-version
 
@@ -34,6 +34,10 @@ internal sealed class ClusterVersionCommand : ApiCommand
             executable supports:
 
                 $ praetor operator cluster-version -hold=0
+
+            Before you return to Consul, hold the features of its release:
+
+                $ praetor operator cluster-version -hold=1.22.1
             """;
 
     protected override Task<int> ExecuteAsync(
@@ -65,6 +69,11 @@ internal sealed class ClusterVersionCommand : ApiCommand
         context.Output.WriteLine(
             FormattableString.Invariant($"Cluster version: {status.Version}{(status.Held ? " (held)" : "")}")
         );
+        if (status.ConsulRelease.Length > 0)
+        {
+            context.Output.WriteLine($"Features: those of Consul {status.ConsulRelease}");
+        }
+
         foreach (var line in (status.Limits ?? []).Select(static it => $"Limit: {it}").Concat(status.Conflicts ?? []))
         {
             context.Output.WriteLine(line);

@@ -32,19 +32,28 @@ internal sealed class ClusterVersionEndpoints(ApiAgent agent)
         );
     }
 
-    private ValueTask HoldAsync(ApiExchange exchange) =>
-        ushort.TryParse(exchange.Query.Get("version"), CultureInfo.InvariantCulture, out var version)
-            ? ChangeAsync(exchange, version)
-            : exchange.RespondBadRequestAsync("The parameter version must be a cluster version, such as 0 or 1");
+    private ValueTask HoldAsync(ApiExchange exchange)
+    {
+        var text = exchange.Query.Get("version");
+        var level = ushort.TryParse(text, CultureInfo.InvariantCulture, out var version)
+            ? FeatureLevel.FromVersion(version)
+            : FeatureLevel.ParseConsul(text);
+        return level is null
+            ? exchange.RespondBadRequestAsync(
+                "The parameter version must be a cluster version, such as 0 or 1, or a Consul release from 1.16 on, such as 1.22.1"
+            )
+            : ChangeAsync(exchange, level);
+    }
 
-    private async ValueTask ChangeAsync(ApiExchange exchange, int? held)
+    private async ValueTask ChangeAsync(ApiExchange exchange, FeatureLevel? held)
     {
         var request = new VersionHoldRequest
         {
             Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             IsHeld = held is not null,
-            Version = held ?? 0,
+            Version = held?.Version ?? 0,
+            ConsulRelease = held?.ConsulRelease ?? "",
         };
         var result = await agent.Server.CallAsync(VersionMethods.Hold, request, exchange.Aborted);
         await exchange.RespondWithErrorOrTrueAsync(result.Error);

@@ -2,12 +2,12 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
 
 namespace Praetor.Http.Operations;
 
 /// <summary>
-/// Serves <c>/v1/praetor/downgrade-check</c>, which lists the obstacles to a downgrade to Consul 1.16. Consul does not
+/// Serves <c>/v1/praetor/downgrade-check</c>, which lists the obstacles to a downgrade to Consul. Consul does not
 /// have this endpoint.
 /// </summary>
 internal sealed class DowngradeEndpoints(ApiAgent agent)
@@ -20,13 +20,23 @@ internal sealed class DowngradeEndpoints(ApiAgent agent)
             },
         ];
 
-    private ValueTask ReadAsync(ApiExchange exchange) =>
-        Reads.ReadAsync(
+    private ValueTask ReadAsync(ApiExchange exchange)
+    {
+        var release = exchange.Query.Get("consul");
+        if (release.Length > 0 && FeatureLevel.ParseConsul(release) is null)
+        {
+            return exchange.RespondBadRequestAsync(
+                "The parameter consul must be a Consul release from 1.16 on, such as 1.22.1"
+            );
+        }
+
+        return Reads.ReadAsync(
             exchange,
             agent,
             VerificationMethods.DowngradeReport,
-            static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+            datacenter => new DowngradeRequest { Datacenter = datacenter, ConsulRelease = release },
             MetaHeaders.Set,
             static (it, reply) => it.RespondWithJsonListAsync(reply.Obstacles ?? [])
         );
+    }
 }

@@ -30,14 +30,22 @@ public static class MemberVersion
         tags.GetValueOrDefault("build", "").Split(':')[0];
 
     /// <summary>
-    /// Returns the highest cluster version that a member supports. See <see cref="Release.BuildTag"/>. Consul announces
-    /// no cluster version.
+    /// Returns the highest level that a member supports. For Praetor, only the cluster version in its
+    /// <see cref="Release.BuildTag"/> counts, and never the Consul release with which that tag begins.
     /// </summary>
-    public static int ReadClusterVersion(IReadOnlyDictionary<string, string> tags) =>
-        tags.GetValueOrDefault("build", "").Split(':') is [_, ['c', 'v', .. var number], ..]
-        && ushort.TryParse(number, CultureInfo.InvariantCulture, out var version)
-            ? version
-            : ClusterVersions.Consul;
+    public static FeatureLevel ReadLevel(IReadOnlyDictionary<string, string> tags)
+    {
+        if (!IsPraetor(tags))
+        {
+            return FeatureLevel.FromConsul(Parse(tags));
+        }
+
+        return
+            tags["build"].Split(':') is [_, ['c', 'v', .. var number], ..]
+            && ushort.TryParse(number, CultureInfo.InvariantCulture, out var version)
+            ? FeatureLevel.FromVersion(version)
+            : FeatureLevel.Consul116;
+    }
 
     /// <summary>Returns the Raft cluster ID that a server announces in its tag <c>build</c>, or null.</summary>
     public static RaftClusterId? FindRaftClusterId(IReadOnlyDictionary<string, string> tags) =>

@@ -32,8 +32,8 @@ public sealed record ServerMember
     /// <summary>Whether it is a server of Praetor, not of Consul.</summary>
     public required bool IsPraetor { get; init; }
 
-    /// <summary>The highest cluster version that it supports.</summary>
-    public int ClusterVersion { get; init; }
+    /// <summary>The replicated features that it supports.</summary>
+    public FeatureLevel Level { get; init; }
 
     /// <summary>
     /// The ID of its Raft cluster. It is null in the WAN pool, for Consul's servers, and for a server that is starting
@@ -58,8 +58,7 @@ public sealed record ServerMember
     /// Whether the tags alone show that the leader of a cluster admits this server. Otherwise, only the list of Raft
     /// peers can show that.
     /// </summary>
-    public bool IsAdmittedByTags(RaftClusterId cluster) =>
-        RaftClusterId == cluster && ClusterVersion >= ClusterVersions.Latest;
+    public bool IsAdmittedByTags(RaftClusterId cluster) => RaftClusterId == cluster && Level >= FeatureLevel.Latest;
 
     /// <summary>
     /// Parses a gossip member's tags. Returns null if the member is not a server or has no valid port.
@@ -100,7 +99,7 @@ public sealed record ServerMember
             Expect = int.TryParse(Tag("expect"), CultureInfo.InvariantCulture, out var expect) ? expect : 0,
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = MemberVersion.IsPraetor(tags),
-            ClusterVersion = MemberVersion.ReadClusterVersion(tags),
+            Level = MemberVersion.ReadLevel(tags),
             RaftClusterId = MemberVersion.FindRaftClusterId(tags),
             Version = MemberVersion.Parse(tags),
             KnowsFederationStates = Tag("ft_fs") == True,

@@ -3,9 +3,17 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>
-/// The records that a Consul 1.16 server would fail on, drop or ignore (<c>Praetor.DowngradeReport</c>).
-/// </summary>
+/// <summary>The request of <c>Praetor.DowngradeReport</c>.</summary>
+[WireRecord]
+public sealed partial record DowngradeRequest : QueryOptions, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    /// <summary>The Consul release to which the operator returns, such as <c>1.22.1</c>. Empty means 1.16.</summary>
+    public string ConsulRelease { get; init; } = "";
+}
+
+/// <summary>The records that a Consul server would fail on, drop or ignore (<c>Praetor.DowngradeReport</c>).</summary>
 [WireRecord]
 public sealed partial record DowngradeReport : QueryMeta
 {
@@ -26,7 +34,7 @@ public sealed partial record DowngradeObstacle
     /// <summary>The name or ID of the object.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The features of the object that Consul 1.16 does not have.</summary>
+    /// <summary>The features of the object that the Consul release does not have.</summary>
     public string Uses { get; init; } = "";
 
     /// <summary>

@@ -13,9 +13,9 @@ public static class VerificationMethods
         StateComparison
     >("Praetor.CompareStates", MethodTraits.Read);
 
-    /// <summary>Lists the records that prevent a downgrade to Consul 1.16. Consul lacks this method.</summary>
-    public static readonly RpcMethod<DCSpecificRequest, DowngradeReport> DowngradeReport = Family.Add<
-        DCSpecificRequest,
+    /// <summary>Lists the records that prevent a downgrade to Consul. Consul lacks this method.</summary>
+    public static readonly RpcMethod<DowngradeRequest, DowngradeReport> DowngradeReport = Family.Add<
+        DowngradeRequest,
         DowngradeReport
     >("Praetor.DowngradeReport", MethodTraits.Read);
 

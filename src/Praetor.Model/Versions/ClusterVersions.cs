@@ -6,7 +6,10 @@ namespace Praetor.Model.Versions;
 /// </summary>
 public static class ClusterVersions
 {
-    /// <summary>Consul 1.16. This is also the version of a state that has no version record.</summary>
+    /// <summary>
+    /// Every Consul release, which <see cref="FeatureLevel"/> distinguishes. This is also the version of a state that has
+    /// no version record.
+    /// </summary>
     public const int Consul = 0;
 
     /// <summary>The features of Praetor 1.0.</summary>

@@ -30,8 +30,13 @@ public static class VersionMethods
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClusterVersionStatus
 {
-    /// <summary>The cluster version. Consul 1.16 supports version 0, and Praetor 1.0 supports version 1.</summary>
+    /// <summary>The cluster version. Consul supports version 0, and Praetor 1.0 supports version 1.</summary>
     public int Version { get; init; }
+
+    /// <summary>At version 0, the Consul release whose features the servers accept: 1.16, 1.19.2 or 1.22.</summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public string ConsulRelease { get; init; } = "";
 
     /// <summary>Whether an operator holds the version, so that the leader does not raise it.</summary>
     public bool Held { get; init; }
@@ -53,6 +58,9 @@ public sealed partial record VersionHoldRequest : WriteRequest, IServerRequest
     public bool IsHeld { get; init; }
 
     public int Version { get; init; }
+
+    /// <summary>At version 0, the Consul release whose features stay available. Empty means 1.16.</summary>
+    public string ConsulRelease { get; init; } = "";
 }
 
 /// <summary>The request of <c>Praetor.TakeSnapshot</c>.</summary>

@@ -7,11 +7,12 @@ namespace Praetor.Model.Versions;
 /// <remarks>
 /// The stored value has three words, such as <c>1 auto 0</c> or <c>0 held here</c>. They share one record so that one
 /// log entry changes them together. Every release must be able to read them, so a later release may only append words.
+/// At version 0, a fourth word names the Consul release unless that is 1.16, as in <c>0 auto 0 1.22</c>.
 /// </remarks>
-/// <param name="Version">One of the <see cref="ClusterVersions"/>.</param>
+/// <param name="Level">The features that the servers accept.</param>
 /// <param name="IsHeld">Whether an operator has forbidden the leader to raise the version.</param>
 /// <param name="LoweredAt">The index of the log entry that last lowered the version; 0 if none has.</param>
-public readonly record struct VersionRecord(int Version, bool IsHeld, ulong LoweredAt)
+public readonly record struct VersionRecord(FeatureLevel Level, bool IsHeld, ulong LoweredAt)
 {
     public const string MetadataKey = "praetor-cluster-version";
 
@@ -19,6 +20,9 @@ public readonly record struct VersionRecord(int Version, bool IsHeld, ulong Lowe
 
     // Stands for the record's own ModifyIndex, which the leader does not know when it proposes the record.
     private const string Here = "here";
+
+    /// <summary>One of the <see cref="ClusterVersions"/>.</summary>
+    public int Version => Level.Version;
 
     /// <summary>An unreadable record gets a version that no executable supports.</summary>
     public static VersionRecord Read(SystemMetadataEntry? entry)
@@ -30,22 +34,23 @@ public readonly record struct VersionRecord(int Version, bool IsHeld, ulong Lowe
 
         var loweredAt = entry.ModifyIndex;
         return
-            entry.Value.Split(' ') is [var number, var mode, var index, ..]
+            entry.Value.Split(' ') is [var number, var mode, var index, .. var rest]
             && ushort.TryParse(number, CultureInfo.InvariantCulture, out var version)
             && (index == Here || ulong.TryParse(index, CultureInfo.InvariantCulture, out loweredAt))
-            ? new VersionRecord(version, mode == Held, loweredAt)
-            : new VersionRecord(int.MaxValue, IsHeld: false, LoweredAt: 0);
+            ? new VersionRecord(FeatureLevel.FromVersion(version, rest.FirstOrDefault()), mode == Held, loweredAt)
+            : new VersionRecord(FeatureLevel.FromVersion(int.MaxValue), IsHeld: false, LoweredAt: 0);
     }
 
     /// <summary>Returns the Raft command that replaces this record.</summary>
-    public SystemMetadataRequest ChangeTo(int version, bool isHeld)
+    public SystemMetadataRequest ChangeTo(FeatureLevel level, bool isHeld)
     {
-        var index = version < Version ? Here : LoweredAt.ToString(CultureInfo.InvariantCulture);
-        var value = FormattableString.Invariant($"{version} {(isHeld ? Held : "auto")} {index}");
+        var index = level < Level ? Here : LoweredAt.ToString(CultureInfo.InvariantCulture);
+        var release = level == FeatureLevel.Consul116 ? "" : level.ConsulRelease;
+        var value = FormattableString.Invariant($"{level.Version} {(isHeld ? Held : "auto")} {index} {release}");
         return new SystemMetadataRequest
         {
             Op = "upsert",
-            Entry = new() { Key = MetadataKey, Value = value },
+            Entry = new() { Key = MetadataKey, Value = value.TrimEnd() },
         };
     }
 }

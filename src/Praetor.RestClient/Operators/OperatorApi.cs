@@ -49,12 +49,19 @@ public sealed class OperatorApi
             .Record<StateComparison>()
             .Value;
 
-    /// <summary>Lists the records that prevent a downgrade to Consul 1.16. Consul lacks this endpoint.</summary>
+    /// <summary>Lists the records that prevent a downgrade to Consul. Consul lacks this endpoint.</summary>
+    /// <param name="release">The Consul release, such as <c>1.22.1</c>. Empty means 1.16.</param>
     public async Task<IReadOnlyList<DowngradeObstacle>> DowngradeObstaclesAsync(
+        string release,
         ReadOptions options,
         CancellationToken cancellationToken
     ) =>
-        (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/downgrade-check", options), cancellationToken))
+        (
+            await _transport.SendAsync(
+                ApiRequest.Get("/v1/praetor/downgrade-check", options).WithAny("consul", release),
+                cancellationToken
+            )
+        )
             .List<DowngradeObstacle>()
             .Value;
 

@@ -89,13 +89,13 @@ internal sealed class HistoryEpochs(
         {
             List<VersionLimit> obstacles =
             [
-                .. limits.ListLimitsForRaising().Where(static it => it.Version < ClusterVersions.V1),
+                .. limits.ListLimitsForRaising().Where(static it => it.Level < FeatureLevel.V1),
             ];
             return obstacles.Count == 0
                 ? RpcError.NoLeader
                 : new RpcError(
                     RpcErrorCode.UnknownMethod,
-                    $"The change stream needs cluster version 1, but {VersionLimit.Explain(obstacles)}"
+                    $"The change stream {VersionLimit.ExplainNeed(FeatureLevel.V1, obstacles)}"
                 );
         }
 

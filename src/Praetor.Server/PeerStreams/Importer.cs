@@ -83,7 +83,9 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
         var began = parts.Time.GetTimestamp();
         var view = parts.Store.View();
-        var dropsPorts = parts.Versions.Usable < ClusterFeatures.Ports.Version;
+        var usable = parts.Versions.Usable;
+        var dropsPorts =
+            usable < FeatureLevel.Latest && FeatureSearch.In(instances.Select(static it => it.Service))?.Level > usable;
         var wanted = ImportRules.Rewritten(peering.Name, instances, dropsPorts);
         var plan = new ImportPlan(view, name, peering.Name, wanted);
         var excess = plan.Entries.Count == 0 ? null : _quota.Admit(view, name, wanted);

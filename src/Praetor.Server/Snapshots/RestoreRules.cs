@@ -99,7 +99,7 @@ internal static class RestoreRules
                 RestoreRule.KeptIfHeld when current.ClusterVersion.IsHeld => [Keep(key)],
                 RestoreRule.KeptIfHeld when saved.ClusterVersion is { IsHeld: true } held =>
                 [
-                    (key, held.ChangeTo(held.Version, isHeld: false).Entry),
+                    (key, held.ChangeTo(held.Level, isHeld: false).Entry),
                 ],
                 RestoreRule.Merged => current
                     .ListSystemMetadata()

@@ -1,4 +1,5 @@
 using Praetor.Consensus.Driver;
+using Praetor.Model.Versions;
 using Praetor.Server.Versions;
 using Praetor.State;
 
@@ -18,9 +19,9 @@ internal sealed class UploadedSnapshot(RaftNode raft, StateStore live) : IDispos
     /// <summary>The trust domain of the loaded state. It is empty if the snapshot has no CA.</summary>
     public string TrustDomain => _trial.View().CARoots(null).TrustDomain;
 
-    /// <summary>The cluster version that the snapshot stores, and the lowest version that has its features.</summary>
-    public (int Stored, int Used) FindVersions() =>
-        (_trial.View().ClusterVersion.Version, VersionObstacles.FindUsedVersion(_trial.View()));
+    /// <summary>The level that the snapshot stores, and the lowest level that has its features.</summary>
+    public (FeatureLevel Stored, FeatureLevel Used) FindVersions() =>
+        (_trial.View().ClusterVersion.Level, VersionObstacles.FindUsedLevel(_trial.View()));
 
     /// <summary>Loads the upload into a trial store, because an unreadable record would crash every server.</summary>
     /// <returns>False if the state is too large.</returns>

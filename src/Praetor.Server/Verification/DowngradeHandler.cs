@@ -5,10 +5,11 @@ using Praetor.Server.ExternalChecks;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.Server.Versions;
+using Praetor.State;
 
 namespace Praetor.Server.Verification;
 
-/// <summary>Handles <c>Praetor.DowngradeReport</c>, which lists the obstacles to a downgrade to Consul 1.16.</summary>
+/// <summary>Handles <c>Praetor.DowngradeReport</c>, which lists the obstacles to a downgrade to Consul.</summary>
 internal static class DowngradeHandler
 {
     /// <summary>
@@ -27,16 +28,19 @@ internal static class DowngradeHandler
                     caller,
                     _ => caller.Permissions.Require(AclResource.Acl, AclAccess.Write),
                     (view, _, _) =>
-                        new DowngradeReport
-                        {
-                            Obstacles =
-                            [
-                                .. VersionObstacles.In(view, ClusterVersions.Consul),
-                                .. ExternalCatalog.ListDowngradeObstacles(view),
-                                .. UnenforcedRules.In(view, settings.Acl),
-                            ],
-                        },
+                        Report(view, FeatureLevel.FromVersion(ClusterVersions.Consul, request.ConsulRelease), settings),
                     cancellationToken
                 )
         );
+
+    private static DowngradeReport Report(StateView view, FeatureLevel level, ServerSettings settings) =>
+        new()
+        {
+            Obstacles =
+            [
+                .. VersionObstacles.In(view, level),
+                .. ExternalCatalog.ListDowngradeObstacles(view),
+                .. UnenforcedRules.In(view, settings.Acl, level),
+            ],
+        };
 }

@@ -6,27 +6,31 @@ using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
+using Praetor.Model.Versions;
 using Praetor.State;
 using static Praetor.Mesh.Intentions.ConsulEnforcement;
 
 namespace Praetor.Server.Verification;
 
 /// <summary>
-/// Finds the access rules that Consul 1.16 would not enforce. These rules do not harm Consul servers, so they must not
+/// Finds the access rules that Consul would not enforce. These rules do not harm Consul servers, so they must not
 /// prevent a Consul server from joining.
 /// </summary>
 internal static class UnenforcedRules
 {
     /// <param name="acl">This server's settings. All agents are assumed to have the same defaults.</param>
-    public static List<DowngradeObstacle> In(StateView view, AclSettings acl)
+    /// <param name="level">The level of the Consul release. A rule counts as enforced only if that was observed.</param>
+    public static List<DowngradeObstacle> In(StateView view, AclSettings acl, FeatureLevel level)
     {
+        var isOlder = level < FeatureLevel.Consul122;
         var entries = view.EntrySet(null).Value;
         try
         {
             return
             [
-                .. CheckDefault(acl),
+                .. isOlder ? CheckDefault(acl) : [],
                 .. CheckIntentions(view.Intentions(null), entries, acl.AllowsByDefault),
+                .. isOlder ? CheckPaths(view.Intentions(null)) : [],
                 .. CheckGateways(entries),
             ];
         }
@@ -68,15 +72,6 @@ internal static class UnenforcedRules
             );
         }
 
-        foreach (var intention in intentions.Where(MatchesPaths))
-        {
-            yield return Rule(
-                "intention",
-                GetName(intention),
-                "a path rule, which a path such as /x/../admin bypasses under Consul"
-            );
-        }
-
         foreach (var intention in intentions.Where(RequiresJwt))
         {
             if (
@@ -93,6 +88,15 @@ internal static class UnenforcedRules
             }
         }
     }
+
+    private static IEnumerable<DowngradeObstacle> CheckPaths(IReadOnlyList<Intention> intentions) =>
+        from intention in intentions
+        where MatchesPaths(intention)
+        select Rule(
+            "intention",
+            GetName(intention),
+            "a path rule, which a path such as /x/../admin bypasses under Consul"
+        );
 
     private static IEnumerable<DowngradeObstacle> CheckGateways(EntrySet entries) =>
         from entry in entries.ListKind(ConfigEntryKinds.ApiGateway)

@@ -7,7 +7,6 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Versions;
 using Praetor.Server.ConfigEntries;
 using Praetor.State;
-using static System.FormattableString;
 
 namespace Praetor.Server.Versions;
 
@@ -33,7 +32,7 @@ internal sealed partial class VersionChanges(
         var cause =
             server.Version is { Major: 1, Minor: < 9 } && limits.Stored != default
                 ? "Consul before 1.9 cannot load the cluster's system metadata"
-                : VersionObstacles.Describe(store.View(), server.ClusterVersion, namesRecords);
+                : VersionObstacles.Describe(store.View(), server.Level, namesRecords);
         return cause is null
             ? null
             : $"The server {GoQuote.Quote(server.Name)} is too old to be a Raft peer, because {cause}";
@@ -45,7 +44,7 @@ internal sealed partial class VersionChanges(
     /// </summary>
     public bool CanAdmit(ServerMember server)
     {
-        var conflict = server.ClusterVersion < ClusterVersions.Latest ? ValidatePeer(server, namesRecords: true) : null;
+        var conflict = server.Level < FeatureLevel.Latest ? ValidatePeer(server, namesRecords: true) : null;
         if (conflict is not null && _conflictLogs.TryTake())
         {
             LogConflict(logger, conflict);
@@ -63,14 +62,14 @@ internal sealed partial class VersionChanges(
         CancellationToken cancellationToken
     )
     {
-        if (server.ClusterVersion >= ClusterVersions.Latest)
+        if (server.Level >= FeatureLevel.Latest)
         {
             return await add();
         }
 
         var error = await CloseAsync(
             async term =>
-                await LowerAsync(server.ClusterVersion, limits.Stored.IsHeld, namesRecords: false, term)
+                await LowerAsync(server.Level, limits.Stored.IsHeld, namesRecords: false, term)
                 ?? (gate.LeadsIn(term) && await add() ? null : RpcError.NoLeader),
             cancellationToken
         );
@@ -83,30 +82,27 @@ internal sealed partial class VersionChanges(
     /// </summary>
     public async ValueTask AdaptToAsync(ServerMember peer, CancellationToken cancellationToken)
     {
-        if (peer.ClusterVersion < limits.Stored.Version && CanAdmit(peer))
+        if (peer.Level < limits.Stored.Level && CanAdmit(peer))
         {
             await TryAdmitAsync(peer, static () => ValueTask.FromResult(true), cancellationToken);
         }
     }
 
-    public ValueTask<RpcError?> HoldAsync(int version, bool namesRecords, CancellationToken cancellationToken) =>
+    public ValueTask<RpcError?> HoldAsync(FeatureLevel level, bool namesRecords, CancellationToken cancellationToken) =>
         CloseAsync(
             async term =>
-                limits.Stored.Version is var current && (version < 0 || version > current)
+                limits.Stored.Level is var current && (level.Version < 0 || level > current)
                     ? RpcError.Invalid(
-                        Invariant(
-                            $"The version to hold must be between 0 and the current cluster version, which is {current}"
-                        )
+                        $"The version to hold must be between 0 and the current cluster version, which is {current}"
                     )
-                    : await LowerAsync(version, isHeld: true, namesRecords, term),
+                    : await LowerAsync(level, isHeld: true, namesRecords, term),
             cancellationToken
         );
 
     public async ValueTask<RpcError?> ReleaseAsync(CancellationToken cancellationToken)
     {
         var error = await gate.CloseAsync(
-            async term =>
-                limits.Stored.IsHeld ? await gate.StoreAsync(limits.Stored.Version, isHeld: false, term) : null,
+            async term => limits.Stored.IsHeld ? await gate.StoreAsync(limits.Stored.Level, isHeld: false, term) : null,
             cancellationToken
         );
         await gate.RaiseAsync(cancellationToken);
@@ -116,7 +112,7 @@ internal sealed partial class VersionChanges(
     /// <summary>Runs a restore, unless a peer or a hold does not allow the snapshot's version.</summary>
     /// <param name="snapshot">The version that the snapshot stores, and the version that its records use.</param>
     public ValueTask<RpcError?> RestoreAsync(
-        (int Stored, int Used) snapshot,
+        (FeatureLevel Stored, FeatureLevel Used) snapshot,
         Func<ValueTask<RpcError?>> restore,
         CancellationToken cancellationToken
     ) =>
@@ -125,16 +121,14 @@ internal sealed partial class VersionChanges(
             {
                 // A hold replaces the snapshot's version, but this server cannot find the features of an unknown version.
                 var needed =
-                    limits.Stored.IsHeld && snapshot.Stored <= ClusterVersions.Latest
+                    limits.Stored.IsHeld && snapshot.Stored <= FeatureLevel.Latest
                         ? snapshot.Used
-                        : Math.Max(snapshot.Stored, snapshot.Used);
-                List<VersionLimit> exceeded = [.. limits.ListClusterLimits().Where(it => it.Version < needed)];
+                        : FeatureLevel.Max(snapshot.Stored, snapshot.Used);
+                List<VersionLimit> exceeded = [.. limits.ListClusterLimits().Where(it => it.Level < needed)];
                 if (exceeded.Count > 0)
                 {
                     return RpcError.Invalid(
-                        Invariant(
-                            $"The snapshot was not restored. It needs cluster version {needed}, but {VersionLimit.Explain(exceeded)}"
-                        )
+                        $"The snapshot was not restored. It {VersionLimit.ExplainNeed(needed, exceeded)}"
                     );
                 }
 
@@ -154,11 +148,11 @@ internal sealed partial class VersionChanges(
 
     /// <summary>
     /// Lowers the version unless stored records prevent that. It checks the records even if the stored version is low,
-    /// because builds that predate the gate wrote no version.
+    /// because a Consul leader stores features without raising the version.
     /// </summary>
-    private async ValueTask<RpcError?> LowerAsync(int version, bool isHeld, bool namesRecords, Term term)
+    private async ValueTask<RpcError?> LowerAsync(FeatureLevel level, bool isHeld, bool namesRecords, Term term)
     {
-        if (VersionObstacles.Describe(store.View(), version, namesRecords) is { } obstacles)
+        if (VersionObstacles.Describe(store.View(), level, namesRecords) is { } obstacles)
         {
             return RpcError.Invalid(
                 $"The version was not lowered, because {obstacles}. Change or delete these records"
@@ -166,15 +160,13 @@ internal sealed partial class VersionChanges(
         }
 
         var stored = limits.Stored;
-        return version < stored.Version || isHeld != stored.IsHeld
-            ? await gate.StoreAsync(version, isHeld, term)
-            : null;
+        return level < stored.Level || isHeld != stored.IsHeld ? await gate.StoreAsync(level, isHeld, term) : null;
     }
 
     [LoggerMessage(
         EventId = 5478,
         Level = LogLevel.Error,
-        Message = "{Conflict}. Upgrade or stop that server, or change the records that `praetor operator downgrade-check` lists"
+        Message = "{Conflict}. Upgrade or migrate that server, or change the records that `praetor operator downgrade-check -consul=RELEASE` lists"
     )]
     private static partial void LogConflict(ILogger logger, string conflict);
 }

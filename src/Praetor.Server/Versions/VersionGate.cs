@@ -45,7 +45,7 @@ internal sealed partial class VersionGate(
         CancellationToken cancellationToken
     )
     {
-        if (features?.Version > limits.Stored.Version)
+        if (features?.Level > limits.Stored.Level)
         {
             // The first write to a new cluster can arrive before the leader's first round.
             await RaiseAsync(cancellationToken);
@@ -69,12 +69,12 @@ internal sealed partial class VersionGate(
     /// <summary>Raises the version as far as the limits allow. After a failure, the next round tries again.</summary>
     public async ValueTask RaiseAsync(CancellationToken cancellationToken)
     {
-        if (limits.Stored.Version is < ClusterVersions.Latest and var stored && stored < limits.Attainable)
+        if (limits.Stored.Level is var stored && stored < FeatureLevel.Latest && stored < limits.Attainable)
         {
             await CloseAsync(
                 async term =>
-                    limits.Attainable is var version && version > limits.Stored.Version
-                        ? await StoreAsync(version, isHeld: false, term)
+                    limits.Attainable is var level && level > limits.Stored.Level
+                        ? await StoreAsync(level, isHeld: false, term)
                         : null,
                 cancellationToken
             );
@@ -105,10 +105,10 @@ internal sealed partial class VersionGate(
     public bool LeadsIn(Term term) => raft.ServesNewest && raft.Term == term;
 
     /// <summary>Writes the version record, regardless of the quota. Call it only in <see cref="CloseAsync"/>.</summary>
-    public async ValueTask<RpcError?> StoreAsync(int version, bool isHeld, Term term)
+    public async ValueTask<RpcError?> StoreAsync(FeatureLevel level, bool isHeld, Term term)
     {
         var before = limits.Stored;
-        var command = Command.Encode(MessageType.SystemMetadata, before.ChangeTo(version, isHeld));
+        var command = Command.Encode(MessageType.SystemMetadata, before.ChangeTo(level, isHeld));
         if (!LeadsIn(term))
         {
             return RpcError.NoLeader;
@@ -117,7 +117,7 @@ internal sealed partial class VersionGate(
         var outcome = await raft.ProposeAsync(command, LogEntryType.Command, CancellationToken.None);
         if (outcome.IsApplied)
         {
-            LogStored(logger, before.Version, version, isHeld);
+            LogStored(logger, before.Level, level, isHeld);
         }
 
         return Proposals.ToError(outcome);
@@ -130,7 +130,7 @@ internal sealed partial class VersionGate(
             return RpcError.NoLeader;
         }
 
-        if (features.Version > limits.Stored.Version)
+        if (features.Level > limits.Stored.Level)
         {
             // If no limit explains the low version, the write that raises it has failed. NoLeader causes a retry.
             return features.RejectionBy(limits.ListLimitsForRaising()) ?? RpcError.NoLeader;
@@ -167,7 +167,7 @@ internal sealed partial class VersionGate(
     [LoggerMessage(
         EventId = 5477,
         Level = LogLevel.Information,
-        Message = "Set the cluster version: from={Before} to={Version} held={IsHeld}"
+        Message = "Changed the cluster from {Before} to {Level}: held={IsHeld}"
     )]
-    private static partial void LogStored(ILogger logger, int before, int version, bool isHeld);
+    private static partial void LogStored(ILogger logger, FeatureLevel before, FeatureLevel level, bool isHeld);
 }

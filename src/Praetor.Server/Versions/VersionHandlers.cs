@@ -49,11 +49,12 @@ internal sealed class VersionHandlers(
         }
 
         var stored = limits.Stored;
-        var lower = limits.ListLimitsForRaising().Where(static it => it.Version < ClusterVersions.Latest);
+        var lower = limits.ListLimitsForRaising().Where(static it => it.Level < FeatureLevel.Latest);
         var conflicts = limits.AliveServers().Select(it => changes.ValidatePeer(it, MaySeeAllRecords(caller)));
         return new ClusterVersionStatus
         {
             Version = stored.Version,
+            ConsulRelease = stored.Level.ConsulRelease,
             Held = stored.IsHeld,
             Limits = [.. lower.Select(static it => it.Cause).Distinct()],
             Conflicts = [.. conflicts.OfType<string>()],
@@ -74,9 +75,10 @@ internal sealed class VersionHandlers(
             return denial;
         }
 
+        var level = FeatureLevel.FromVersion(request.Version, request.ConsulRelease);
         var error = request.IsHeld
             ? directory.ValidateSettingsWrite()
-                ?? await changes.HoldAsync(request.Version, MaySeeAllRecords(caller), cancellationToken)
+                ?? await changes.HoldAsync(level, MaySeeAllRecords(caller), cancellationToken)
                 ?? await SnapshotEverywhereAsync(request.Token)
             : await changes.ReleaseAsync(cancellationToken);
         return error is null ? EmptyReply.Empty : error;

@@ -11,18 +11,19 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
 {
     public VersionRecord Stored => store.View().ClusterVersion;
 
-    /// <summary>The version to which the leader may raise the cluster now.</summary>
-    public int Attainable => Lowest(ListLimitsForRaising());
+    /// <summary>The level to which the leader may raise the cluster now.</summary>
+    public FeatureLevel Attainable => Lowest(ListLimitsForRaising());
 
-    /// <summary>The highest version whose features a write may use now.</summary>
-    public int Usable => Math.Max(Attainable, Math.Min(Stored.Version, Lowest(ListClusterLimits())));
+    /// <summary>The highest level whose features a write may use now.</summary>
+    public FeatureLevel Usable =>
+        FeatureLevel.Max(Attainable, FeatureLevel.Min(Stored.Level, Lowest(ListClusterLimits())));
 
     /// <summary>Whether a Consul server of any datacenter may receive a config entry that is written now.</summary>
     public bool MayReachConsul =>
-        Lowest(ListLimitsForRaising().Concat(ListOtherDatacenterLimits())) == ClusterVersions.Consul;
+        Lowest(ListLimitsForRaising().Concat(ListOtherDatacenterLimits())).Version == ClusterVersions.Consul;
 
-    public static int Lowest(IEnumerable<VersionLimit> limits) =>
-        limits.Select(static it => it.Version).Append(ClusterVersions.Latest).Min();
+    public static FeatureLevel Lowest(IEnumerable<VersionLimit> limits) =>
+        limits.Select(static it => it.Level).Append(FeatureLevel.Latest).Min();
 
     /// <summary>
     /// Returns the limits of an operator's hold and of all Raft peers, including those that are down.
@@ -33,8 +34,8 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
         if (stored.IsHeld)
         {
             yield return new VersionLimit(
-                stored.Version,
-                FormattableString.Invariant($"an operator holds the cluster at version {stored.Version}"),
+                stored.Level,
+                $"an operator holds the cluster at {stored.Level}",
                 "To release the hold, run `praetor operator cluster-version -release`"
             );
         }
@@ -45,7 +46,7 @@ internal sealed class VersionLimits(StateStore store, RaftNode raft, ServerDirec
             yield return directory.Find(peer) is { } known
                 ? VersionLimit.From(known.Server)
                 : new VersionLimit(
-                    stored.Version,
+                    stored.Level,
                     $"the version of the Raft peer at {peer.Address} is unknown",
                     "Start the missing server, or run `praetor operator raft remove-peer`"
                 );

@@ -4,19 +4,18 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Versions;
 using Praetor.State;
-using static System.FormattableString;
 
 namespace Praetor.Server.Versions;
 
-/// <summary>Finds the stored records that a server of a lower cluster version could not store. Pure.</summary>
+/// <summary>Finds the stored records that a server of a lower level could not store. Pure.</summary>
 internal static class VersionObstacles
 {
     // More names would make a log line unreadable. downgrade-check lists all records.
     private const int NamesMax = 5;
 
-    public static IEnumerable<DowngradeObstacle> In(StateView view, int version)
+    public static IEnumerable<DowngradeObstacle> In(StateView view, FeatureLevel level)
     {
-        if (version >= ClusterVersions.Latest)
+        if (level >= FeatureLevel.Latest)
         {
             return [];
         }
@@ -24,21 +23,21 @@ internal static class VersionObstacles
         var records =
             from it in view.RecordsWithFeatures()
             let used = FeatureSearch.In(it.Record)
-            where used?.Version > version
+            where used?.Level > level
             select new DowngradeObstacle
             {
                 Kind = it.Kind,
                 Name = it.Name,
-                Uses = used.MissingIn(version),
+                Uses = used.MissingIn(level),
             };
-        return version == ClusterVersions.Consul ? records.Concat(ChainsThatStopConsul(view)) : records;
+        return level.Version == ClusterVersions.Consul ? records.Concat(ChainsThatStopConsul(view)) : records;
     }
 
     /// <summary>Returns a clause about the obstacles for a message, or null if there are none.</summary>
     /// <param name="namesRecords">Whether the reader may see the names of all records.</param>
-    public static string? Describe(StateView view, int version, bool namesRecords)
+    public static string? Describe(StateView view, FeatureLevel level, bool namesRecords)
     {
-        var first = In(view, version).Take(NamesMax + 1).ToList();
+        var first = In(view, level).Take(NamesMax + 1).ToList();
         if (first.Count == 0)
         {
             return null;
@@ -47,20 +46,20 @@ internal static class VersionObstacles
         var names = first.Select(
             static (it, at) => at < NamesMax ? $"{it.Kind} {GoQuote.Quote(it.Name)} ({it.Uses})" : "and others"
         );
-        return Invariant($"stored records use features that cluster version {version} lacks")
+        return $"stored records use features that cluster {level} lacks"
             + (namesRecords ? $": {string.Join(", ", names)}" : " (a token with acl:write shows their names)");
     }
 
-    /// <summary>Returns the lowest cluster version that has all features of the stored records.</summary>
-    public static int FindUsedVersion(StateView view)
+    /// <summary>Returns the lowest level that has all features of the stored records.</summary>
+    public static FeatureLevel FindUsedLevel(StateView view)
     {
-        var version = ClusterVersions.Consul;
-        while (In(view, version).Any())
+        var level = FeatureLevel.Consul116;
+        while (In(view, level).Any())
         {
-            version++;
+            level = level.Next;
         }
 
-        return version;
+        return level;
     }
 
     private static IEnumerable<DowngradeObstacle> ChainsThatStopConsul(StateView view) =>

@@ -87,9 +87,16 @@ internal static class ConsulJson
             select new NodeInventory(
                 node.Get("Node").AsText(),
                 node.Get("Services").AsList().ConvertAll(ReadService),
-                node.Get("Checks").AsList().ConvertAll(static it => it.Get("CheckID").AsText())
+                node.Get("Checks").AsList().ConvertAll(ReadCheck)
             ),
         ];
+
+    private static HealthCheck ReadCheck(JsonElement json) =>
+        new()
+        {
+            CheckID = json.Get("CheckID").AsText(),
+            Definition = new() { SessionName = json.Get("Definition").Get("SessionName").AsText() },
+        };
 
     private static NodeService ReadService(JsonElement json) =>
         new()
@@ -101,6 +108,7 @@ internal static class ConsulJson
             Port = json.Get("Port") is { ValueKind: JsonValueKind.Number } port
                 ? int.CreateSaturating(port.GetDouble())
                 : 0,
+            Ports = ParseRecords<NamedPort>(json.Get("Ports")),
             Proxy = json.Get("Proxy") is { ValueKind: JsonValueKind.Object } proxy
                 ? ParseRecord<ConnectProxyConfig>(proxy)
                 : ConnectProxyConfig.Empty,

@@ -159,7 +159,7 @@ internal sealed partial class ReplicationRounds(
     /// its removed policies in effect, and would omit its deny rules.
     /// </summary>
     private RpcError? ValidateFeatures(IEnumerable<IAclGrants> records) =>
-        FeatureSearch.In(records) is { } features && features.Version > versions.Usable
+        FeatureSearch.In(records) is { } features && features.Level > versions.Usable
             ? features.RejectionBy(versions.ListLimitsForRaising())
             : null;
 

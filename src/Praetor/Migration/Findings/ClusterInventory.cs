@@ -61,7 +61,11 @@ internal sealed record ClusterInventory
     }
 }
 
-internal sealed record NodeInventory(string Name, IReadOnlyList<NodeService> Services, IReadOnlyList<string> CheckIds);
+internal sealed record NodeInventory(
+    string Name,
+    IReadOnlyList<NodeService> Services,
+    IReadOnlyList<HealthCheck> Checks
+);
 
 internal sealed record Member(string Name, IReadOnlyDictionary<string, string> Tags)
 {

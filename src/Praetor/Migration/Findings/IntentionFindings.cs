@@ -1,6 +1,7 @@
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Membership;
 using Praetor.Model.Mesh;
+using Praetor.Model.Versions;
 using static Praetor.Mesh.Intentions.ConsulEnforcement;
 
 namespace Praetor.Migration.Findings;
@@ -20,6 +21,9 @@ internal static class IntentionFindings
             && cluster.Members.All(static it =>
                 MemberVersion.Parse(it.Tags) is { } version && version < VersionFindings.IntentionsAreEntries
             );
+        var normalizesPaths =
+            cluster.Members.Count > 0
+            && cluster.Members.All(static it => MemberVersion.ReadLevel(it.Tags) >= FeatureLevel.Consul122);
         return
         [
             .. allowsByDefault is { } allows && !queriesAgent
@@ -27,7 +31,7 @@ internal static class IntentionFindings
                     .Select(static it => ReportIgnoredPrecedence(it.Exception, it.Deciding))
                 : [],
             .. CheckJwts(cluster, allowsByDefault == true),
-            .. CheckPaths(cluster.Intentions),
+            .. normalizesPaths ? [] : CheckPaths(cluster.Intentions),
         ];
     }
 

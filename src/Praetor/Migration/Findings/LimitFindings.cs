@@ -25,9 +25,9 @@ internal static class LimitFindings
         [
             ($"node {Quote(node.Name)}", NameLength.Validate(("Node name", node.Name))),
             .. node.Services.Select(it => (FormatSubject(it, node), CatalogSizes.ValidateNames(it))),
-            .. node.CheckIds.Select(id =>
-                ($"check {Quote(id)} on node {Quote(node.Name)}", NameLength.Validate(("Check ID", id)))
-            ),
+            .. node
+                .Checks.Select(static it => it.CheckID)
+                .Select(id => ($"check {Quote(id)} on node {Quote(node.Name)}", NameLength.Validate(("Check ID", id)))),
         ];
         return from name in names
             where name.Fault is not null

@@ -20,6 +20,7 @@ internal static class MigrationCheck
         [
             .. cluster.Unread,
             .. VersionFindings.Examine(cluster),
+            .. FeatureFindings.Examine(cluster),
             .. AclFindings.Examine(cluster, permissions),
             .. AuthMethodFindings.Examine(cluster),
             .. RegistrationFindings.Examine(cluster, permissions),

@@ -4,7 +4,7 @@ using Praetor.Model.Membership;
 namespace Praetor.Migration.Findings;
 
 /// <summary>
-/// Finds the agents that do not run the free edition of Consul 1.16, whose protocols Praetor implements.
+/// Finds the agents that do not run the free edition of Consul 1.16 to 1.22, whose protocols Praetor implements.
 /// </summary>
 internal static class VersionFindings
 {
@@ -14,7 +14,7 @@ internal static class VersionFindings
     public static readonly Version IntentionsAreEntries = new(1, 9);
 
     private static readonly Version Implemented = new(1, 16);
-    private static readonly Version Newer = new(1, 17);
+    private static readonly Version Unknown = new(1, 23);
 
     public static IEnumerable<Finding> Examine(ClusterInventory cluster) =>
         cluster.Members.Where(static it => !MemberVersion.IsPraetor(it.Tags)).Select(CheckMember).OfType<Finding>();
@@ -31,7 +31,7 @@ internal static class VersionFindings
             null => Found(
                 Severity.NotChecked,
                 "The agent announces no version.",
-                "Run `consul version` on the node, and compare the result with 1.16."
+                "Run `consul version` on the node, and compare the result with 1.16 to 1.22."
             ),
             _ when text.Contains("+ent", StringComparison.Ordinal) => Found(
                 Severity.WouldBreak,
@@ -48,9 +48,9 @@ internal static class VersionFindings
                 $"The agent runs Consul {text}. Praetor behaves like Consul 1.16, so the migration is also an upgrade, and the way back is tested only to 1.16.",
                 "Upgrade Consul to 1.16 first, or read Consul's upgrade notes for the versions in between."
             ),
-            var version when version >= Newer => Found(
-                Severity.BehavesDifferently,
-                $"The agent runs Consul {text}. Praetor has only some features of the releases after 1.16, and neither the migration from them nor the way back has been tested.",
+            var version when version >= Unknown => Found(
+                Severity.NotChecked,
+                $"The agent runs Consul {text}. Praetor knows the releases up to 1.22, so this command cannot find the features that later releases have added.",
                 "Rehearse the migration and the way back with a copy of this cluster."
             ),
             _ => null,

@@ -11,6 +11,11 @@ def test_cluster_version_is_held_and_released(agent):
     agent.put("/v1/config", ENTRY).require_ok()
     assert '"web" (MaxRequestHeadersKB)' in run_cluster_version("-hold=0"), "a stored field prevents the hold"
     assert "must be a cluster version" in run_cluster_version("-hold=consul"), "the version must be a number"
+    assert "must be a cluster version" in run_cluster_version("-hold=1.0"), "Praetor's version is no Consul release"
+    assert "Features: those of Consul 1.22" in run_cluster_version("-hold=1.22.1"), "Consul 1.22 has the field"
+    for release, exit_code in ("1.22.1", 0), ("1.21.5", 2), ("latest", 1):
+        result = agent.run_cli("operator", "downgrade-check", f"-consul={release}")
+        assert result.returncode == exit_code, f"the check for {release} gives {result}"
 
     agent.put("/v1/config", {"Kind": "service-defaults", "Name": "web"}).require_ok()
     assert "Cluster version: 0 (held)" in run_cluster_version("-hold=0"), "the version is held"

@@ -56,7 +56,7 @@ internal sealed class SimulatedServer
                     NodeName = slot.Name,
                     Datacenter = slot.Datacenter,
                     BootstrapExpect = ServerWorld.Count,
-                    ClusterVersionMax = MemberVersion.ReadClusterVersion(slot.Tags),
+                    ClusterVersionMax = MemberVersion.ReadLevel(slot.Tags).Version,
                     LogVerificationInterval = VerificationInterval,
                     SessionTtlMin = TimeSpan.FromSeconds(1),
                     Journal = new(BytesMax: 16 << 10, TimeSpan.FromMinutes(5), new() { Keep = [""] }),

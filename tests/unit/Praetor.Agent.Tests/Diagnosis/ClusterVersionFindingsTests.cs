@@ -23,6 +23,17 @@ public sealed class ClusterVersionFindingsTests
             StringComparison.Ordinal
         );
 
+    [Theory]
+    [InlineData("1.21.5:", 1)]
+    [InlineData("1.22.0:", 0)]
+    public void Consul_client_agent_is_named_only_if_its_release_lacks_the_features(string build, int findings) =>
+        Assert.Equal(
+            findings,
+            ClusterVersionFindings
+                .Examine(new() { ConsulRelease = "1.22" }, [Members.Create("c", Members.Agent("1", build: build))])
+                .Count()
+        );
+
     [Fact]
     public void Outdated_server_and_version_hold_are_reported() =>
         Assert.Equal(

@@ -2,8 +2,11 @@ using Praetor.Agent.Servers;
 using Praetor.Agent.Tests.Membership;
 using Praetor.Gossip.Serf;
 using Praetor.Model;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
 using Xunit;
@@ -43,10 +46,33 @@ public sealed class FeatureCheckTests : IServerLink
         Assert.Equal(
             calls == 0,
             result.Error?.Text.Contains(
-                "IgnoreCase, which needs cluster version 1, but the server \"old\" in dc1 runs Consul.",
+                "IgnoreCase, which needs cluster version 1 or Consul 1.22, but the server \"old\" in dc1 runs Consul 1.16.4.",
                 StringComparison.Ordinal
             )
         );
+    }
+
+    [Theory]
+    [InlineData("1.19.1:", 0)]
+    [InlineData("1.21.5:", 1)]
+    [InlineData("1.22.0:", 2)]
+    public async Task Consul_server_is_judged_by_its_release(string build, int calls)
+    {
+        var link = Beside("consul", MemberStatus.Alive, build);
+
+        await link.CallAsync(
+            AclMethods.TokenSet,
+            new() { AclToken = new() { TemplatedPolicies = [new() { TemplateName = "builtin/dns" }] } },
+            CancellationToken.None
+        );
+        await link.CallAsync(
+            CatalogMethods.Register,
+            new() { Service = new() { Ports = [new() { Name = "http" }] } },
+            CancellationToken.None
+        );
+        await link.CallAsync(KvMethods.Apply, new() { Ttl = "1m" }, CancellationToken.None);
+
+        Assert.Equal(calls, _calls);
     }
 
     [Fact]
@@ -70,13 +96,13 @@ public sealed class FeatureCheckTests : IServerLink
         return ValueTask.FromResult<RpcResult<TReply>>(RpcError.NoLeader);
     }
 
-    private FeatureCheck Beside(string role, MemberStatus status) =>
+    private FeatureCheck Beside(string role, MemberStatus status, string build = "1.16.4:") =>
         new(
             this,
             () =>
                 [
                     Members.Create("new", Tags("consul", Release.BuildTag)),
-                    Members.Create("old", Tags(role, "1.16.4:"), status),
+                    Members.Create("old", Tags(role, build), status),
                 ]
         );
 

@@ -108,8 +108,8 @@ public sealed class SamenessGroupTests
             EntryChecks.ValidateDeletion(BuildSet(group, entry), group)
         );
         Assert.Null(EntryChecks.ValidateDeletion(BuildSet(group), group));
-        Assert.Equal("SamenessGroup", FeatureSearch.In(entry)?.MissingIn(ClusterVersions.Consul));
-        Assert.Equal("the kind sameness-group", FeatureSearch.In(group)?.MissingIn(ClusterVersions.Consul));
+        Assert.Equal("SamenessGroup", FeatureSearch.In(entry)?.MissingIn(FeatureLevel.Consul116));
+        Assert.Equal("the kind sameness-group", FeatureSearch.In(group)?.MissingIn(FeatureLevel.Consul116));
     }
 
     [Fact]

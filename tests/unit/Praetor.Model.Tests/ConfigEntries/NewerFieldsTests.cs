@@ -90,7 +90,7 @@ public sealed class NewerFieldsTests
         Assert.Null(fault);
         Assert.Equal(
             newer,
-            FeatureSearch.In(entry)?.MissingIn(ClusterVersions.Consul).Replace(", ", " ", StringComparison.Ordinal)
+            FeatureSearch.In(entry)?.MissingIn(FeatureLevel.Consul116).Replace(", ", " ", StringComparison.Ordinal)
                 ?? ""
         );
     }
@@ -111,7 +111,7 @@ public sealed class NewerFieldsTests
         "'RateLimits':{'InstanceLevel':{'Routes':[{'RequestsPerSecond':1}]}}",
         "Routes[0]: exactly one of"
     )]
-    [InlineData("service-defaults", "'MaxRequestHeadersKB':0", "between 1 and 8192")]
+    [InlineData("service-defaults", "'MaxRequestHeadersKB':8193", "between 0 and 8192")]
     [InlineData(
         "service-defaults",
         "'UpstreamConfig':{'Defaults':{'Limits':{'MaxConnections':-1}}}",

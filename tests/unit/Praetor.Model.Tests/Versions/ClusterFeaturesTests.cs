@@ -92,8 +92,53 @@ public sealed class ClusterFeaturesTests
     public void Every_feature_has_a_version_that_this_executable_supports() =>
         Assert.All(
             ClusterFeatures.All,
-            static it => Assert.InRange(it.Version, ClusterVersions.V1, ClusterVersions.Latest)
+            static it => Assert.True(it.Level > FeatureLevel.Consul116 && it.Level <= FeatureLevel.Latest)
         );
+
+    /// <summary>The lists come from the writes that Consul 1.19.2 and 1.22 have accepted and stored.</summary>
+    [Theory]
+    [InlineData(
+        "1.19.2",
+        "TemplatedPolicies, the bind type policy, the bind type templated-policy, BindVars, the kind file-system-certificate, "
+            + "CaseInsensitive, DisableAutoHostRewrite, builtin/otel-access-logging, file-system-certificate, RetryFilter, "
+            + "TimeoutFilter, ResponseFilters"
+    )]
+    [InlineData(
+        "1.22",
+        "Ports, SessionName, a session check without SessionName, Contains, IgnoreCase, HTTP.Incoming, ValidateClusters, "
+            + "UseSNI, MaxRequestHeadersKB"
+    )]
+    public void Consul_release_adds_only_the_recorded_features(string release, string names) =>
+        Assert.Equal(
+            names.Split(", "),
+            ClusterFeatures.All.Where(it => it.Level.ConsulRelease == release).Select(static it => it.Name).Distinct()
+        );
+
+    [Fact]
+    public void Use_of_a_field_that_Consul_rejects_or_drops_needs_version_1()
+    {
+        var service = new NodeService { Ports = [new() { Name = "http", Port = 80 }] };
+        var check = new HealthCheck { Definition = new() { SessionName = "esm" } };
+        object[] records =
+        [
+            service with
+            {
+                Connect = new() { Native = true },
+            },
+            service with
+            {
+                Kind = ServiceKinds.ConnectProxy,
+            },
+            new TxnServiceOp { Verb = TxnVerb.Set, Service = service },
+            new TxnCheckOp { Verb = TxnVerb.Cas, Check = check },
+        ];
+
+        Assert.All(records, static it => Assert.Equal(FeatureLevel.V1, FeatureSearch.In(it)?.Level));
+        Assert.Equal(
+            FeatureLevel.Consul122,
+            FeatureSearch.In(new RegisterRequest { Service = service, Check = check })?.Level
+        );
+    }
 
     /// <param name="toCommand">Builds the command around a record of the type.</param>
     private static IEnumerable<string> UndeclaredIn(Type type, string path, Func<object, object> toCommand) =>

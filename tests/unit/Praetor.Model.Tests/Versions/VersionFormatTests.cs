@@ -8,10 +8,46 @@ namespace Praetor.Model.Tests.Versions;
 public sealed class VersionFormatTests
 {
     [Theory]
-    [InlineData("1.16.4:f8cda0a9", 0)]
-    [InlineData("1.20.0:cv12:praetor-1.11.0", 12)]
-    public void Build_tag_has_the_supported_version(string build, int version) =>
-        Assert.Equal(version, MemberVersion.ReadClusterVersion(new SortedList<string, string> { ["build"] = build }));
+    [InlineData("", 0, "1.16")]
+    [InlineData("1.7.3:", 0, "1.16")]
+    [InlineData("1.16.4:f8cda0a9", 0, "1.16")]
+    [InlineData("1.19.1:", 0, "1.16")]
+    [InlineData("1.19.2:", 0, "1.19.2")]
+    [InlineData("1.21.5:f8cda0a9", 0, "1.19.2")]
+    [InlineData("1.22.0:", 0, "1.22")]
+    [InlineData("1.23.0dev:", 0, "1.22")]
+    [InlineData("2.0.0:", 0, "1.22")]
+    [InlineData("1.20.0:praetor-0.1.0", 0, "1.16")]
+    [InlineData("1.20.0:cv0:praetor-0.9.0", 0, "1.16")]
+    [InlineData("1.20.0:cv12:praetor-1.11.0", 12, "")]
+    public void Build_tag_has_the_supported_level(string build, int version, string release)
+    {
+        var level = MemberVersion.ReadLevel(new SortedList<string, string> { ["build"] = build });
+
+        Assert.Equal((version, release), (level.Version, level.ConsulRelease));
+    }
+
+    [Theory]
+    [InlineData("0 auto 31", "1.22", "0 auto 31 1.22")]
+    [InlineData("1 auto 31", "1.22", "0 auto here 1.22")]
+    [InlineData("0 auto 31 1.22", "1.19.2", "0 auto here 1.19.2")]
+    [InlineData("0 auto 31 1.19.2", "1.16", "0 auto here")]
+    public void Change_to_an_earlier_Consul_release_is_a_lowering(string before, string release, string after)
+    {
+        var level = FeatureLevel.FromVersion(ClusterVersions.Consul, release);
+
+        var entry = VersionRecord.Read(new() { Value = before }).ChangeTo(level, isHeld: false).Entry;
+
+        Assert.Equal(after, entry?.Value);
+        Assert.Equal(level, VersionRecord.Read(entry).Level);
+    }
+
+    [Theory]
+    [InlineData("1.0")]
+    [InlineData("22")]
+    [InlineData("latest")]
+    public void Text_that_is_no_supported_Consul_release_is_rejected(string text) =>
+        Assert.Null(FeatureLevel.ParseConsul(text));
 
     [Theory]
     [InlineData("1 auto 0", 1, false, 0)]
@@ -25,7 +61,7 @@ public sealed class VersionFormatTests
         ulong loweredAt
     ) =>
         Assert.Equal(
-            new VersionRecord(version, isHeld, loweredAt),
+            new VersionRecord(FeatureLevel.FromVersion(version), isHeld, loweredAt),
             VersionRecord.Read(new() { Value = value, ModifyIndex = 70 })
         );
 
@@ -34,5 +70,10 @@ public sealed class VersionFormatTests
     [InlineData(1, true, "1 held 31")]
     [InlineData(2, false, "2 auto 31")]
     public void Stored_downgrade_index_changes_only_when_the_version_drops(int version, bool isHeld, string value) =>
-        Assert.Equal(value, new VersionRecord(1, IsHeld: false, LoweredAt: 31).ChangeTo(version, isHeld).Entry?.Value);
+        Assert.Equal(
+            value,
+            new VersionRecord(FeatureLevel.V1, IsHeld: false, LoweredAt: 31)
+                .ChangeTo(FeatureLevel.FromVersion(version), isHeld)
+                .Entry?.Value
+        );
 }

@@ -2,7 +2,6 @@ using System.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
 using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Server.Catalog;
 using Praetor.Server.PeerStreams;
@@ -71,7 +70,7 @@ public sealed class NewerCatalogFieldsTests
         Assert.StartsWith("The write uses Ports, which", ports.Error?.Text, StringComparison.Ordinal);
         Assert.StartsWith("The write uses SessionName, which", check.Error?.Text, StringComparison.Ordinal);
         Assert.StartsWith(
-            "The write uses Ports, SessionName, which",
+            "The write uses Ports in a transaction, Ports, SessionName in a transaction, SessionName, which",
             transaction.Error?.Text,
             StringComparison.Ordinal
         );
@@ -84,7 +83,7 @@ public sealed class NewerCatalogFieldsTests
         await server.CallAsync(CatalogMethods.Register, OnNode);
         Assert.Null((await server.CallAsync(TxnMethods.Apply, SetBoth())).Errors);
 
-        var report = await server.CallAsync(VerificationMethods.DowngradeReport, new DCSpecificRequest());
+        var report = await server.CallAsync(VerificationMethods.DowngradeReport, new());
 
         Assert.Equal(
             ["service n/web Ports", "check n/alive SessionName"],

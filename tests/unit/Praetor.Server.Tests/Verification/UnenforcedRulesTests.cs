@@ -59,7 +59,32 @@ public sealed class UnenforcedRulesTests
         );
     }
 
-    private static async Task<string> ReportAsync((string Acl, string Intentions) policy, params ConfigEntry[] entries)
+    [Theory]
+    [InlineData("1.21.5", "^default_intention_policy: .*\n.*a path rule")]
+    [InlineData("1.22.0", "^$")]
+    public async Task Rule_is_not_reported_for_a_release_that_enforces_it(string release, string pattern) =>
+        Assert.Matches(
+            pattern,
+            await ReportAsync(
+                release,
+                ("allow", "deny"),
+                Entry("service-defaults", "db", "'Protocol':'http'"),
+                Entry(
+                    "service-intentions",
+                    "db",
+                    "'Sources':[{'Name':'web','Permissions':[{'Action':'deny','HTTP':{'PathPrefix':'/admin'}}]}]"
+                )
+            )
+        );
+
+    private static Task<string> ReportAsync((string Acl, string Intentions) policy, params ConfigEntry[] entries) =>
+        ReportAsync(release: "", policy, entries);
+
+    private static async Task<string> ReportAsync(
+        string release,
+        (string Acl, string Intentions) policy,
+        params ConfigEntry[] entries
+    )
     {
         var acl = RunningServer.Settings.Acl with
         {
@@ -73,7 +98,9 @@ public sealed class UnenforcedRulesTests
             Assert.Null(await server.TryWriteAsync(entry, ""));
         }
 
-        var rules = (await server.CallAsync(VerificationMethods.DowngradeReport, new())).Obstacles ?? [];
+        var rules =
+            (await server.CallAsync(VerificationMethods.DowngradeReport, new() { ConsulRelease = release })).Obstacles
+            ?? [];
         Assert.All(rules, static it => Assert.True(it.Unenforced));
         return string.Join('\n', rules.Select(static it => $"{it.Name}: {it.Uses}"));
     }

@@ -2,6 +2,8 @@ using Praetor.Foundation.Archives;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Versions;
 using Praetor.Server.Tests.Running;
@@ -18,6 +20,12 @@ public sealed class ClusterVersionTests
     private const string Root = "11111111-1111-4111-8111-111111111111";
 
     private static readonly VersionHoldRequest Hold = new() { IsHeld = true, Version = ClusterVersions.Consul };
+    private static readonly KvsRequest WithTtl = new()
+    {
+        Op = KvOp.Set,
+        Entry = new() { Key = "a" },
+        Ttl = "1m",
+    };
     private static readonly RegisterRequest WithPorts = new()
     {
         Node = "n",
@@ -87,6 +95,63 @@ public sealed class ClusterVersionTests
         );
 
         Assert.Single(leader.Raft.Configuration.Servers);
+    }
+
+    /// <summary>Bug: every Consul counted as 1.16, so a record that Consul 1.22 had written kept that release out.</summary>
+    [Fact]
+    public async Task Consul_server_is_added_only_if_its_release_has_the_stored_features()
+    {
+        await using var cluster = new ServerCluster();
+        var leader = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        Assert.Null((await leader.Link.CallAsync(CatalogMethods.Register, WithPorts, default)).Error);
+
+        await cluster.StartAsync(new ClusterServerOptions("new", 8402) { Build = "1.22.0:" });
+        await cluster.UntilAsync("the leader adds Consul 1.22", () => leader.Raft.Configuration.Servers.Count == 2);
+        Assert.True(await ReadStatusAsync() is { Version: 0, ConsulRelease: "1.22", Conflicts: null or [] });
+        Assert.Null((await leader.Link.CallAsync(CatalogMethods.Register, WithPorts, default)).Error);
+        Assert.Matches(
+            "TTL, which needs cluster version 1, but .* runs Consul 1.22.0",
+            (await leader.Link.CallAsync(KvMethods.Apply, WithTtl, default)).Error?.Text
+        );
+
+        await cluster.StartAsync(new ClusterServerOptions("old", 8403) { Build = "1.21.5:" });
+        await cluster.UntilAsync(
+            "the leader reports Consul 1.21",
+            async () => (await ReadStatusAsync()).Conflicts is [_]
+        );
+        Assert.Equal(2, leader.Raft.Configuration.Servers.Count);
+
+        await leader.Link.CallAsync(CatalogMethods.Deregister, new() { Node = "n" }, default);
+        await cluster.UntilAsync("the leader adds Consul 1.21", () => leader.Raft.Configuration.Servers.Count == 3);
+        Assert.Equal("1.19.2", (await ReadStatusAsync()).ConsulRelease);
+        Assert.Matches(
+            "Ports, which needs cluster version 1 or Consul 1.22, but the server \"old\"",
+            (await leader.Link.CallAsync(CatalogMethods.Register, WithPorts, default)).Error?.Text
+        );
+
+        async Task<ClusterVersionStatus> ReadStatusAsync() =>
+            (await leader.Link.CallAsync(VersionMethods.Get, new(), default)).Value;
+    }
+
+    [Fact]
+    public async Task Hold_and_downgrade_report_use_the_features_of_the_named_Consul_release()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await server.CallAsync(CatalogMethods.Register, WithPorts);
+        using var archive = new MemoryStream(await server.SaveAsync());
+
+        Assert.True(await ReportAsync("1.21.5") is [{ Uses: "Ports" }]);
+        Assert.NotNull((await server.TryAsync(VersionMethods.Hold, Hold with { ConsulRelease = "1.21.5" })).Error);
+        Assert.True(await ReportAsync("1.22.1") is null or []);
+        await server.CallAsync(VersionMethods.Hold, Hold with { ConsulRelease = "1.22.1" });
+
+        Assert.Null(await server.Snapshots.RestoreAsync(new(), archive, CancellationToken.None));
+        Assert.True(await server.CallAsync(VersionMethods.Get, new()) is { ConsulRelease: "1.22", Held: true });
+        await server.CallAsync(CatalogMethods.Register, WithPorts);
+        Assert.Matches("an operator holds", (await server.TryAsync(KvMethods.Apply, WithTtl)).Error?.Text);
+
+        async Task<IReadOnlyList<DowngradeObstacle>?> ReportAsync(string release) =>
+            (await server.CallAsync(VerificationMethods.DowngradeReport, new() { ConsulRelease = release })).Obstacles;
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class MigrateCheckCommandTests : IDisposable
     [InlineData("consul", "1.8.19:abc", "behaves-differently", "server \"n\"", "no way back to Consul 1.8.19")]
     [InlineData("node", "1.8.19:abc", "behaves-differently", "client agent \"n\"", "also an upgrade")]
     [InlineData("consul", "1.9.0:abc", "behaves-differently", "server \"n\"", "also an upgrade")]
-    [InlineData("consul", "1.17.0:abc", "behaves-differently", "server \"n\"", "releases after 1.16")]
+    [InlineData("consul", "1.23.0dev:", "not-checked", "server \"n\"", "releases up to 1.22")]
     [InlineData("consul", "1.16.4+ent:abc", "would-break", "server \"n\"", "Consul Enterprise")]
     [InlineData("consul", "", "not-checked", "server \"n\"", "no version")]
     public async Task Agent_of_another_version_is_reported(
