@@ -41,7 +41,7 @@ stage_regressions() {
   use_executable
   # The trial takes too long for CI, but the tests of its rules do not.
   once build
-  pytest -n 4 tests/end-to-end/regressions tests/end-to-end/trial tests/support/harness
+  pytest -n 4 tests/recordings/observations tests/end-to-end/regressions tests/end-to-end/trial tests/support/harness
 }
 
 # Mistakes of operators, after which the cluster must recover at least as well as Consul. CI runs four of them.

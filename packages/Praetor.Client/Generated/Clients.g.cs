@@ -2428,16 +2428,19 @@ public partial class OperatorClient
     /// stored record uses a feature of a higher version. <c>PUT /v1/praetor/cluster-version/hold</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
-    /// <param name="version">The version to hold, which must not be above the current version.</param>
+    /// <param name="version">
+    /// The cluster version to hold, which must not be above the current version. A Consul release, such as
+    /// <c>1.22.1</c>, holds version 0 with the features of that release.
+    /// </param>
     public virtual Task<WriteResult> HoldClusterVersionAsync(
-        int version,
+        string version,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
         Transport.WriteAsync(
             new ApiRequest(HttpMethod.Put, "praetor/cluster-version/hold",
                 OptionRules.OperatorHoldClusterVersion.Check(options))
-                .WithNumber("version", version),
+                .With("version", ApiRequest.Require(version)),
             cancellationToken);
 
     /// <summary>
@@ -2455,10 +2458,11 @@ public partial class OperatorClient
             cancellationToken);
 
     /// <summary>
-    /// Returns the stored objects that use features that Consul 1.16 does not have, and the access rules that it would
-    /// not enforce. <c>GET /v1/praetor/downgrade-check</c>.
+    /// Returns the stored objects that use features that a Consul release does not have, and the access rules that it
+    /// would not enforce. <c>GET /v1/praetor/downgrade-check</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
+    /// <param name="options">Pass <c>CheckDowngradeOptions</c> to set the options of this operation.</param>
     /// <returns>The objects to change or delete before a downgrade.</returns>
     public virtual Task<QueryResult<IReadOnlyList<DowngradeObstacle>>> CheckDowngradeAsync(
         QueryOptions? options = null,

@@ -675,6 +675,9 @@ public sealed partial class AgentIdentity
 
     /// <summary>A fixed date in 1970, because builds are reproducible.</summary>
     public DateTimeOffset? BuildDate { get; set; }
+
+    /// <summary>The agent's <c>bind_addr</c>.</summary>
+    public string BindAddr { get => field ?? ""; set; }
 }
 
 /// <summary>The metrics. See <c>GET /v1/agent/metrics</c>.</summary>
@@ -826,7 +829,8 @@ public sealed partial class ApiGatewayListener : ApiObject
     public ListenerPolicy? Default { get; set; }
 
     /// <summary>
-    /// The maximum size of a request's HTTP headers in KiB, from 1 to 8192. The default is chosen by the proxy.
+    /// The maximum size of a request's HTTP headers in KiB, up to 8192. If it is unset or 0, the proxy chooses the
+    /// size.
     /// </summary>
     public long? MaxRequestHeadersKB { get; set; }
 }
@@ -1885,8 +1889,11 @@ public sealed partial class CheckUpdate : ApiObject
 /// <summary>The version and its limits. See <c>GET /v1/praetor/cluster-version</c>.</summary>
 public sealed partial class ClusterVersionStatus
 {
-    /// <summary>The cluster version. Consul 1.16 supports version 0, and Praetor 1.0 supports version 1.</summary>
+    /// <summary>The cluster version. Consul supports version 0, and Praetor 1.0 supports version 1.</summary>
     public int Version { get; set; }
+
+    /// <summary>At version 0, the Consul release whose features the servers accept: 1.16, 1.19.2 or 1.22.</summary>
+    public string ConsulRelease { get => field ?? ""; set; }
 
     /// <summary>Whether an operator holds the version, so that the leader does not raise it.</summary>
     public bool Held { get; set; }
@@ -2121,7 +2128,7 @@ public sealed partial class DowngradeObstacle
     /// <summary>The name or ID of the object.</summary>
     public string Name { get => field ?? ""; set; }
 
-    /// <summary>The features of the object that Consul 1.16 does not have.</summary>
+    /// <summary>The features of the object that the Consul release does not have.</summary>
     public string Uses { get => field ?? ""; set; }
 
     /// <summary>
@@ -4981,7 +4988,8 @@ public sealed partial class ServiceDefaultsEntry() : ConfigEntry("service-defaul
     public RateLimits? RateLimits { get; set; }
 
     /// <summary>
-    /// The maximum size of a request's HTTP headers in KiB, from 1 to 8192. The default is chosen by the proxy.
+    /// The maximum size of a request's HTTP headers in KiB, up to 8192. If it is unset or 0, the proxy chooses the
+    /// size.
     /// </summary>
     public long? MaxRequestHeadersKB { get; set; }
 

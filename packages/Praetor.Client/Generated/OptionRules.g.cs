@@ -320,7 +320,7 @@ internal sealed partial class OptionRules
     public static readonly OptionRules OperatorReleaseClusterVersion =
         new("OperatorClient.ReleaseClusterVersionAsync", null, ["dc"]);
     public static readonly OptionRules OperatorCheckDowngrade =
-        new("OperatorClient.CheckDowngradeAsync", null, ["dc", "stale", "consistent"]);
+        new("OperatorClient.CheckDowngradeAsync", typeof(CheckDowngradeOptions), ["dc", "stale", "consistent"]);
     public static readonly OptionRules PreparedQueriesCreate =
         new("PreparedQueryClient.CreateAsync", null, ["dc"]);
     public static readonly OptionRules PreparedQueriesList =

@@ -461,6 +461,7 @@ public sealed partial class CatalogInstancesOptions : QueryOptions
     {
         if (options is CatalogInstancesOptions same)
         {
+            Peer = same.Peer;
             Filter = same.Filter;
             Near = same.Near;
             NodeMeta = same.NodeMeta;
@@ -468,6 +469,9 @@ public sealed partial class CatalogInstancesOptions : QueryOptions
             MergeCentralConfig = same.MergeCentralConfig;
         }
     }
+
+    /// <summary>Returns the instances that are imported from this cluster peer.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -491,6 +495,7 @@ public sealed partial class CatalogInstancesOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter)
         .With("near", Near)
         .WithPairs("node-meta", NodeMeta)
@@ -1215,6 +1220,30 @@ public sealed partial class StreamChangesOptions : RequestOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request;
+}
+
+/// <summary>The options of <c>OperatorClient.CheckDowngradeAsync</c>.</summary>
+public sealed partial class CheckDowngradeOptions : QueryOptions
+{
+    /// <summary>Creates the default options.</summary>
+    public CheckDowngradeOptions() { }
+
+    /// <summary>Copies the common properties, or all those of an object of this class.</summary>
+    public CheckDowngradeOptions(QueryOptions options) : base(options)
+    {
+        if (options is CheckDowngradeOptions same)
+        {
+            Consul = same.Consul;
+        }
+    }
+
+    /// <summary>The Consul release to which you return, such as <c>1.22.1</c>. The default is <c>1.16</c>.</summary>
+    public string? Consul { get; set; }
+
+    internal override bool BelongsToOperation => true;
+
+    internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("consul", Consul);
 }
 
 /// <summary>The options of <c>PreparedQueryClient.ExecuteAsync</c>.</summary>

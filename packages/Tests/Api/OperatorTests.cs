@@ -138,7 +138,9 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
     [Trait("Needs", "Consul1.9")]
     public async Task Cluster_version_is_held_and_released()
     {
-        await _client.Operator.HoldClusterVersionAsync((await _client.Operator.GetClusterVersionAsync()).Value.Version);
+        await _client.Operator.HoldClusterVersionAsync(
+            $"{(await _client.Operator.GetClusterVersionAsync()).Value.Version}"
+        );
         Assert.True((await _client.Operator.GetClusterVersionAsync()).Value.Held);
         await _client.Operator.ReleaseClusterVersionAsync();
 

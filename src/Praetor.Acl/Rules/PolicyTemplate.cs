@@ -8,6 +8,7 @@ namespace Praetor.Acl.Rules;
 /// </summary>
 public sealed record PolicyTemplate
 {
+    private const string ApiGateway = "builtin/api-gateway";
     private const string Variable = "{{.Name}}";
 
     public static PolicyTemplate Service { get; } =
@@ -37,7 +38,7 @@ public sealed record PolicyTemplate
         new()
         {
             Id = "00000000-0000-0000-0000-000000000008",
-            Name = "builtin/api-gateway",
+            Name = ApiGateway,
             Description = "Gives the token or role permissions to run an API gateway.",
             Template = "\nmesh = \"read\"" + ReadAll("node") + ReadAll("service") + Write("service"),
         },
@@ -85,10 +86,19 @@ public sealed record PolicyTemplate
             : "";
 
     /// <summary>Why the template cannot be used with a name; null if it can.</summary>
-    public string? Validate(string name) =>
-        !NeedsName || ObjectNames.IsIdentity(name) ? null
-        : name.Length == 0 ? "name is required"
-        : $"{GoQuote.Quote(name)} is an invalid name. Only lowercase alphanumeric characters, '-' and '_' are allowed";
+    public string? Validate(string name)
+    {
+        // Consul does not require the name of an API gateway to be in lower case.
+        var allowsCapitals = Name == ApiGateway;
+        if (!NeedsName || (allowsCapitals ? ObjectNames.IsRole(name) : ObjectNames.IsIdentity(name)))
+        {
+            return null;
+        }
+
+        return name.Length == 0
+            ? "name is required"
+            : $"{GoQuote.Quote(name)} is an invalid name. Only {(allowsCapitals ? "" : "lowercase ")}alphanumeric characters, '-' and '_' are allowed";
+    }
 
     public static PolicyTemplate? Find(string name) => All.FirstOrDefault(template => template.Name == name);
 

@@ -28,7 +28,23 @@ internal static class AclJson
             json.Insert(json.IndexOf("Hash"), "Datacenters", null);
         }
 
+        foreach (var policy in json["TemplatedPolicies"]?.AsArray() ?? [])
+        {
+            policy?.AsObject().Remove("TemplateID");
+            CapitalizeVariable(policy?["TemplateVariables"]);
+        }
+
+        CapitalizeVariable(json["BindVars"]);
         return json;
+    }
+
+    private static void CapitalizeVariable(JsonNode? variables)
+    {
+        if (variables is JsonObject members && members["name"] is { } name)
+        {
+            members.Remove("name");
+            members["Name"] = name;
+        }
     }
 
     private static void MoveBeforeAccessor(JsonObject json, string name)

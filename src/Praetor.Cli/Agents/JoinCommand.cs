@@ -10,7 +10,7 @@ internal sealed class JoinCommand : ApiCommand
     private readonly GoFlag<bool> _wan;
 
     public JoinCommand()
-        : base(HttpFlagKinds.Client) =>
+        : base(HttpFlagKinds.Partition) =>
         _wan = Flags.AddBool("wan", false, "Joins the WAN gossip pool, which contains the servers of all datacenters.");
 
     protected override string Usage => "praetor join [options] TOKEN | ADDRESS...";

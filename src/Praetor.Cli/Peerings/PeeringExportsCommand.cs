@@ -34,8 +34,8 @@ internal sealed class PeeringExportsCommand : PeeringCommand
             await client.Peerings.ReadAsync(_name.Value, Reading, cancellationToken)
             ?? throw new CommandException($"No peering with name {_name.Value} found.");
         var names = peering.StreamStatus.ExportedServices ?? [];
-        return WritesJson ? $"[{string.Join(',', names.Select(Quoted))}]" : string.Join('\n', names);
+        return WritesJson ? $"[{string.Join(',', names.Select(ToJson))}]" : string.Join('\n', names);
     }
 
-    private static string Quoted(string name) => $"\"{JsonEncodedText.Encode(name, GoJson.Encoder)}\"";
+    private static string ToJson(string name) => $$"""{"ID":"{{JsonEncodedText.Encode(name, GoJson.Encoder)}}"}""";
 }

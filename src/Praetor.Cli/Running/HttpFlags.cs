@@ -119,12 +119,14 @@ internal sealed class HttpFlags
         }
 
         var settings = ClientEnvironment.Read(context.Environment, Warn);
+        // The order is -token-file, -token, CONSUL_HTTP_TOKEN_FILE and CONSUL_HTTP_TOKEN.
+        var inheritedFile = _token.Value.Length > 0 ? "" : settings.TokenFile;
         return new ApiClient(
             settings with
             {
                 Address = _address.Value.Length > 0 ? _address.Value : settings.Address,
                 Token = token ?? Over(settings.Token, _token),
-                TokenFile = tokenFile ?? Over(settings.TokenFile, _tokenFile),
+                TokenFile = tokenFile ?? Over(inheritedFile, _tokenFile),
                 Datacenter = Over(settings.Datacenter, _datacenter),
                 Namespace = _namespace ?? settings.Namespace,
                 Partition = Over(settings.Partition, _partition),

@@ -106,6 +106,12 @@ internal sealed class SnapshotAgentFiles
         }
 
         var onCommandLine = _flags.Flags.Where(static it => it.IsSet).Select(static it => it.Name).ToHashSet();
+        if (onCommandLine.Contains("token"))
+        {
+            // Otherwise, the token_file of a file would win over -token.
+            onCommandLine.Add("token-file");
+        }
+
         foreach (var (path, key, value) in settings)
         {
             if (KeysWithoutEffect.Contains(key, StringComparer.OrdinalIgnoreCase))

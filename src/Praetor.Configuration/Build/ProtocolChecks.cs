@@ -56,7 +56,7 @@ internal static class ProtocolChecks
             );
         }
 
-        if (config.Raft.LogStoreBackend is not ("default" or "boltdb" or "wal"))
+        if (config.Raft.LogStoreBackend is not ("" or "default" or "boltdb" or "wal"))
         {
             yield return new(
                 $"raft_logstore.backend must be one of 'boltdb' or 'wal', got {GoQuote.Quote(config.Raft.LogStoreBackend)}",

@@ -71,6 +71,13 @@ internal static class ForeignKeys
         )
         .Enterprise();
 
+    public static readonly ConfigKey<string> ReportingSnapshotRetentionTime = Keys.Text(
+            "reporting.snapshot_retention_time",
+            "",
+            "Ignored. This is a feature of Consul Enterprise."
+        )
+        .Enterprise();
+
     public static readonly ConfigKey<ObjectNode> SnapshotAgent = Keys.Opaque(
         "snapshot_agent",
         "Ignored. This is a feature of Consul Enterprise."

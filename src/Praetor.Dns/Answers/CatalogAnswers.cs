@@ -35,7 +35,7 @@ internal sealed class CatalogAnswers(DnsSettings settings, Random random)
             case Lookup.Node when found.Node is { } node:
                 NodeAnswers.Add(plan, question, type, node, found, settings);
                 break;
-            case Lookup.Address { Value: { } address }:
+            case Lookup.Address { Value: var address }:
                 AddAddress(plan, type, new CatalogAddress(address.ToString()));
                 break;
             case Lookup.Virtual when found.Address is { Data: { } data } address:

@@ -27,10 +27,8 @@ internal abstract record Lookup
 
     public sealed record Node(NodeSpecificRequest Request) : Lookup;
 
-    /// <summary>
-    /// The address that an <c>addr</c> name encodes. Null if it is invalid, which is not an error in Consul.
-    /// </summary>
-    public sealed record Address(IPAddress? Value) : Lookup;
+    /// <summary>The address that an <c>addr</c> name encodes.</summary>
+    public sealed record Address(IPAddress Value) : Lookup;
 
     /// <summary>The servers of the zone: for its SOA and NS records.</summary>
     public sealed record NameServers(ServiceSpecificRequest Request) : Lookup;

@@ -124,12 +124,12 @@ internal sealed class NameGrammar(DnsSettings settings)
             }
         );
 
-    private static Lookup.Address ReadAddress(string digits)
+    private static Lookup ReadAddress(string digits)
     {
         // 32 bits or 128.
         if (digits.Length is not (8 or 32))
         {
-            return new Lookup.Address(null);
+            return Lookup.Nothing.Instance;
         }
 
         Span<byte> bytes = stackalloc byte[digits.Length / 2];
@@ -144,7 +144,7 @@ internal sealed class NameGrammar(DnsSettings settings)
                 )
             )
             {
-                return new Lookup.Address(null);
+                return Lookup.Nothing.Instance;
             }
         }
 

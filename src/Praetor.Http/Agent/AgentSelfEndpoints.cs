@@ -210,6 +210,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         json.WriteBoolean("Server", node.Server);
         json.WriteString("Version", Release.ConsulVersion);
         json.WriteString("BuildDate", BuildDate);
+        json.WriteString("BindAddr", agent.Agent.Config.Addresses.Bind.ToString());
         json.WriteEndObject();
     }
 

@@ -113,6 +113,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             datacenter => new ServiceSpecificRequest
             {
                 Datacenter = datacenter,
+                PeerName = exchange.Query.Get("peer"),
                 ServiceName = exchange.PathRestText(),
                 ServiceTags = tags,
                 TagFilter = tags.Length > 0,

@@ -314,6 +314,6 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         // A browser must not run a stored page with the privileges of this origin.
         exchange.Headers.XContentTypeOptions = "nosniff";
         exchange.Headers.ContentSecurityPolicy = "sandbox";
-        return exchange.RespondWithBytesAsync(StatusCodes.Status200OK, entry.Value, "text/plain");
+        return exchange.RespondWithBytesAsync(StatusCodes.Status200OK, entry.Value, "text/plain; charset=utf-8");
     }
 }

@@ -36,7 +36,12 @@ public static class ConfigEntryText
         {
             Entries =
             [
-                .. text.Entries.Where(field => !IsKind(field) && !IsIndex(field) && !IsDefaultPartition(kind, field)),
+                .. text.Entries.Where(field =>
+                    !IsKind(field)
+                    && !IsIndex(field)
+                    && !IsDefaultPartition(kind, field)
+                    && !IsDerivedProtocol(kind, field)
+                ),
             ],
         };
         DecodeErrors errors;
@@ -98,6 +103,10 @@ public static class ConfigEntryText
         kind.Name == ConfigEntryKinds.SamenessGroup
         && field.Key.Equals("Partition", StringComparison.OrdinalIgnoreCase)
         && field.Value is TextNode { Text: "" or "default" };
+
+    /// <summary>Consul accepts this field, and replaces its value with the protocol in <c>Config</c>.</summary>
+    private static bool IsDerivedProtocol(ConfigEntryKind kind, ObjectEntry field) =>
+        kind.Name == ConfigEntryKinds.ProxyDefaults && field.Key.Equals("Protocol", StringComparison.OrdinalIgnoreCase);
 
     private static string InvalidKeyText(string kind, string path)
     {

@@ -126,5 +126,5 @@ internal static class EntryRules
         method is "GET" or "HEAD" or "POST" or "PUT" or "PATCH" or "DELETE" or "CONNECT" or "OPTIONS" or "TRACE";
 
     public static string? ValidateHeaderSize(uint? kibibytes) =>
-        kibibytes is 0 or > HeadersKBMax ? $"MaxRequestHeadersKB must be between 1 and {HeadersKBMax}" : null;
+        kibibytes > HeadersKBMax ? $"MaxRequestHeadersKB must be between 0 and {HeadersKBMax}" : null;
 }

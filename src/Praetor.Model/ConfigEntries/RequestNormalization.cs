@@ -29,11 +29,9 @@ public sealed partial record RequestNormalization
     /// Turns off the normalization of paths. A client can then bypass an intention with a path such as
     /// <c>/public/../admin</c>.
     /// </summary>
-    [JsonField(OmitEmpty = true)]
     public bool InsecureDisablePathNormalization { get; init; }
 
     /// <summary>Whether consecutive slashes in a path are replaced by one slash.</summary>
-    [JsonField(OmitEmpty = true)]
     public bool MergeSlashes { get; init; }
 
     /// <summary>
@@ -41,14 +39,12 @@ public sealed partial record RequestNormalization
     /// <c>KEEP_UNCHANGED</c>, <c>REJECT_REQUEST</c>, <c>UNESCAPE_AND_REDIRECT</c> and <c>UNESCAPE_AND_FORWARD</c>. The
     /// default is <c>IMPLEMENTATION_SPECIFIC_DEFAULT</c>.
     /// </summary>
-    [JsonField(OmitEmpty = true)]
     public string PathWithEscapedSlashesAction { get; init; } = "";
 
     /// <summary>
     /// What happens to an HTTP header whose name contains an underscore. The values are <c>ALLOW</c>,
     /// <c>REJECT_REQUEST</c> and <c>DROP_HEADER</c>. The default is <c>ALLOW</c>.
     /// </summary>
-    [JsonField(OmitEmpty = true)]
     public string HeadersWithUnderscoresAction { get; init; } = "";
 
     internal string? Fault() =>

@@ -106,7 +106,7 @@ public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRe
     public RateLimits? RateLimits { get; init; }
 
     /// <summary>
-    /// The maximum size of a request's HTTP headers in KiB, from 1 to 8192. The default is chosen by the proxy.
+    /// The maximum size of a request's HTTP headers in KiB, up to 8192. If it is unset or 0, the proxy chooses the size.
     /// </summary>
     /// <remarks>Consul added this field in version 1.21.</remarks>
     [WireField(OmitEmpty = true)]
@@ -147,6 +147,11 @@ public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRe
         List<string> faults = BalanceInboundConnections is "" or "exact_balance"
             ? []
             : [$"invalid value for balance_inbound_connections: {BalanceInboundConnections}"];
+        if (Protocol is not ("" or "tcp" or "http" or "http2" or "grpc"))
+        {
+            faults.Add($"invalid value for protocol: {Protocol}");
+        }
+
         return UpstreamConfig is not null && Destination is not null
             ? [.. faults, "UpstreamConfig and Destination are mutually exclusive for service defaults"]
             :

@@ -7,7 +7,7 @@ namespace Praetor.Model.Services;
 /// A check within <see cref="AgentServiceHealth"/> and as clients send it in a transaction: like
 /// <see cref="HealthCheck"/>, but with other members.
 /// </summary>
-[JsonRecord(GoType = "api.HealthCheck", Ignores = ["Namespace"])]
+[JsonRecord(GoType = "api.HealthCheck", Ignores = ["Namespace", "Partition"])]
 public sealed partial record AgentHealthCheck
 {
     /// <inheritdoc cref="HealthCheck.Node"/>

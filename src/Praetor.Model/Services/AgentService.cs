@@ -4,7 +4,7 @@ using Praetor.Model.Catalog;
 namespace Praetor.Model.Services;
 
 /// <summary>An instance as its own agent shows it.</summary>
-[JsonRecord(GoType = "api.AgentService", Ignores = ["Namespace"])]
+[JsonRecord(GoType = "api.AgentService", Ignores = ["Namespace", "Partition"])]
 public sealed partial record AgentService
 {
     /// <inheritdoc cref="NodeService.Kind"/>

@@ -68,7 +68,7 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
         }
 
         var filters = policies.Filters();
-        var headersMax = listeners.Min(static it => it.MaxRequestHeadersKB);
+        var headersMax = listeners.Select(static it => it.MaxRequestHeadersKB).Where(static it => it > 0).Min();
         var protocol = listeners[0].Protocol;
         return BuildPort(protocol, listeners, $"ingress_upstream_{configuration.Name}", BuildFilter) with
         {

@@ -13,6 +13,7 @@ up to the floor.
 import argparse
 import collections
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -20,6 +21,14 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, HERE)
 import compare  # noqa: E402
+
+# What Consul 1.22 has added to responses of 1.16.4, as patterns of "STEP DIFFERENCE". The rest of such a step must match.
+ADDED_BY_1_22 = [
+    r"\S*raw\S* headers\.content-type: 'text/plain'  !=  'text/plain; charset=utf-8'",
+    r"\S+ \S+\.Config\.BindAddr: unexpected",
+    r"\S+ \S+\.Filters\.(RetryFilter|TimeoutFilter|JWT): unexpected \(other null\)",
+    r'\S+ \S+\.ResponseFilters: unexpected \(other \{"Headers": null\}\)',
+]
 
 
 def table(name):
@@ -81,7 +90,11 @@ def main():
         except FileNotFoundError:
             sys.exit("%s was not replayed" % scenario)
         _, _, bad = compare.Comparer(want, got, False).run()
-        differing = {step: lines for step, _, lines in bad}
+        differing = {
+            step: lines
+            for step, _, found in bad
+            if (lines := [it for it in found if not re.match("|".join(ADDED_BY_1_22), f"{step} {it}")])
+        }
         for step in want["steps"]:
             if step.get("skipped") or "response" not in step:
                 continue

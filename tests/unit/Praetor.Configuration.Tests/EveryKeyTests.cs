@@ -149,6 +149,7 @@ public sealed class EveryKeyTests
                                 or "limits.state_max_size_mb"
                                 or "disable_kv_key_validation"
                                 or "raft_prevote_disabled"
+                                or "reporting.snapshot_retention_time"
                                 or "telemetry.certificate"
                                 or "enable_xds_load_balancing"
                                 or "performance.enable_xds_load_balancing"

@@ -21,12 +21,10 @@ public sealed partial record HttpFilters
     /// <summary>Defines when the gateway retries a failed request.</summary>
     /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
-    [JsonField(OmitEmpty = true)]
     public RetryFilter? RetryFilter { get; init; }
 
     /// <summary>Defines how long the gateway waits for the service.</summary>
     [WireField(OmitEmpty = true)]
-    [JsonField(OmitEmpty = true)]
     public TimeoutFilter? TimeoutFilter { get; init; }
 
     /// <summary>
@@ -34,7 +32,6 @@ public sealed partial record HttpFilters
     /// </summary>
     [FieldName("JWT")]
     [WireField(OmitEmpty = true)]
-    [JsonField(OmitEmpty = true)]
     public JwtRequirement? Jwt { get; init; }
 }
 

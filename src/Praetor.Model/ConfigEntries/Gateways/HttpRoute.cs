@@ -80,7 +80,6 @@ public sealed partial record HttpRouteRule
     /// <summary>Changes to the responses to those requests that match the rule.</summary>
     /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
-    [JsonField(OmitEmpty = true)]
     public HttpResponseFilters ResponseFilters { get; init; } = HttpResponseFilters.Empty;
 
     /// <summary>
@@ -123,6 +122,5 @@ public sealed partial record HttpRouteService
     /// <summary>Changes to the responses from this service.</summary>
     /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
-    [JsonField(OmitEmpty = true)]
     public HttpResponseFilters ResponseFilters { get; init; } = HttpResponseFilters.Empty;
 }

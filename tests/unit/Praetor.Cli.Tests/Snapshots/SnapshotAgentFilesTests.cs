@@ -35,6 +35,21 @@ public sealed class SnapshotAgentFilesTests : IDisposable
         Assert.Contains("snapshot.service has no effect", Assert.Single(warnings), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Token_flag_overrides_the_token_file_of_a_file()
+    {
+        var path = Write("a.hcl", """snapshot_agent { token_file = "/token" }""");
+        var flags = new GoFlagSet();
+        var files = new SnapshotAgentFiles(flags);
+        var token = flags.AddString("token", "", "");
+        var tokenFile = flags.AddString("token-file", "", "");
+        flags.Parse(["-token=secret", "-config-file", path]);
+
+        Assert.Null(files.Apply(Assert.Fail));
+
+        Assert.Equal(("secret", ""), (token.Value, tokenFile.Value));
+    }
+
     [Theory]
     [InlineData("""google_storage { bucket = "b" }""", "google_storage.bucket: this key is unknown or unsupported")]
     [InlineData("""snapshot { interval = "soon" }""", "snapshot.interval: invalid value")]

@@ -477,10 +477,7 @@ public sealed class ResponderTests
         Assert.Empty(srv.Answers);
         Assert.Equal(["0a010001.addr.consul. 0 A 10.1.0.1"], srv.Extras);
 
-        Assert.Equal(
-            (0, 0),
-            (Ask("zz.addr.consul", RecordType.A).Code, Ask("zz.addr.consul", RecordType.A).Authority.Count)
-        );
+        Assert.Equal(3, Ask("zz.addr.consul", RecordType.A).Code);
     }
 
     /// <summary>Bug: the agent relied on the server to leave them out.</summary>

@@ -39,8 +39,8 @@ public sealed class NameGrammarTests
     [InlineData("0a010001.addr.consul", "address 10.1.0.1")]
     [InlineData("0a010001.addr.dc1.consul", "address 10.1.0.1")]
     [InlineData("20010db8000000000000000000000001.addr.consul", "address 2001:db8::1")]
-    [InlineData("zz.addr.consul", "address -")]
-    [InlineData("zzzzzzzz.addr.consul", "address -")]
+    [InlineData("zz.addr.consul", "nothing")]
+    [InlineData("zzzzzzzz.addr.consul", "nothing")]
     [InlineData("a.0a010001.addr.consul", "nothing")]
     [InlineData("consul", "nothing")]
     [InlineData("service.consul", "nothing")]
@@ -139,7 +139,7 @@ public sealed class NameGrammarTests
             Lookup.Node { Request: var it } => $"node {it.Node}" + Place(it.Datacenter, it.PeerName),
             Lookup.Query { Request: var it } => $"query {it.QueryIDOrName}" + Place(it.Datacenter, ""),
             Lookup.Virtual { Request: var it } => $"virtual {it.ServiceName}" + Place(it.Datacenter, it.PeerName),
-            Lookup.Address it => $"address {it.Value?.ToString() ?? "-"}",
+            Lookup.Address it => $"address {it.Value}",
             Lookup.Reverse it => $"reverse {it.Value?.ToString() ?? "-"}",
             Lookup.Nothing => "nothing",
             _ => question.Lookup.ToString(),

@@ -31,6 +31,7 @@ AgentIdentity:
   Server: boolean; Whether the agent is a server.
   Version: string; The Consul version that the agent reports to clients.
   BuildDate: timestamp; A fixed date in 1970, because builds are reproducible.
+  BindAddr: string; The agent's `bind_addr`.
 AgentXds:
   SupportedProxies: map of list of string; The Envoy versions that Consul 1.16 lists. Praetor also serves newer versions.
   Port: int32; The gRPC port with TLS if that port is enabled, and otherwise the plaintext gRPC port.

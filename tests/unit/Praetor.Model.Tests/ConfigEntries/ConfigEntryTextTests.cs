@@ -79,8 +79,8 @@ public sealed class ConfigEntryTextTests
         """{"Kind":"service-defaults","Name":"api","Protocol":"http","TransparentProxy":{},"MeshGateway":{},"Expose":{},"CreateIndex":0,"ModifyIndex":0}"""
     )]
     [InlineData(
-        """{"Kind":"service-defaults","Name":"a","Protocol":5,"Meta":{"":"x"},"CreateIndex":3,"ModifyIndex":4}""",
-        """{"Kind":"service-defaults","Name":"a","Protocol":"5","TransparentProxy":{},"MeshGateway":{},"Expose":{},"Meta":{"":"x"},"CreateIndex":0,"ModifyIndex":0}"""
+        """{"Kind":"service-defaults","Name":"a","ExternalSNI":5,"Meta":{"":"x"},"CreateIndex":3,"ModifyIndex":4}""",
+        """{"Kind":"service-defaults","Name":"a","Protocol":"","TransparentProxy":{},"MeshGateway":{},"Expose":{},"ExternalSNI":"5","Meta":{"":"x"},"CreateIndex":0,"ModifyIndex":0}"""
     )]
     [InlineData(
         "kind = \"service-defaults\"\nname = \"snake\"\nmesh_gateway { mode = \"local\" }\nexternal_sni = \"x\"",

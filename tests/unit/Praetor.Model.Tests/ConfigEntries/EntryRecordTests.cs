@@ -20,6 +20,10 @@ namespace Praetor.Model.Tests.ConfigEntries;
 /// </summary>
 public sealed class EntryRecordTests
 {
+    // Consul 1.22 shows these fields in an http-route. The recordings are from Consul 1.16, which lacks them.
+    private const string UnsetFilters =
+        ""","RetryFilter":null,"TimeoutFilter":null,"JWT":null},"ResponseFilters":{"Headers":null""";
+
     [Fact]
     public void Every_kind_has_a_record() =>
         Assert.Equal(ConfigEntryKinds.All.Order(StringComparer.Ordinal), EntryRecords.Again.Keys);
@@ -34,7 +38,10 @@ public sealed class EntryRecordTests
             static json =>
                 Assert.Equal(
                     json.GetRawText(),
-                    EntryRecords.Again[$"{json.GetProperty("Kind")}"].Json(json.GetRawText())
+                    EntryRecords
+                        .Again[$"{json.GetProperty("Kind")}"]
+                        .Json(json.GetRawText())
+                        .Replace(UnsetFilters, "", StringComparison.Ordinal)
                 )
         );
     }

@@ -238,6 +238,8 @@ public sealed class MeshFindingsTests : IDisposable
                 where
                     finding.Reason.Contains("cannot decode", StringComparison.Ordinal)
                     || finding.Reason.Contains("would reject the next write", StringComparison.Ordinal)
+                // Consul 1.16 stores an unknown protocol, which Consul 1.22 rejects too.
+                where !finding.Reason.Contains("invalid value for protocol: smtp", StringComparison.Ordinal)
                 select $"{place}: {finding}"
             );
         }

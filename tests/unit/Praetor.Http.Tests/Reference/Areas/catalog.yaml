@@ -57,6 +57,7 @@ operations:
     example: /v1/catalog/service/db
     parameters:
       service: string; The name of the service.
+      peer: string; Returns the instances that are imported from this cluster peer.
     responses:
       200: list of ServiceNode; The instances. The list is empty for an unknown service.
 
@@ -69,6 +70,7 @@ operations:
     example: /v1/catalog/connect/db
     parameters:
       service: string; The name of the service.
+      peer: string; Returns the instances that are imported from this cluster peer.
     responses:
       200: list of ServiceNode; The proxies and instances.
 

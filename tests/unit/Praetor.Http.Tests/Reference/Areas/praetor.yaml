@@ -127,7 +127,9 @@ operations:
     uses: [dc]
     example: /v1/praetor/cluster-version/hold?version=1
     parameters:
-      version: required int32; The version to hold, which must not be above the current version.
+      version: >-
+        required string; The cluster version to hold, which must not be above the current version. A Consul release,
+        such as `1.22.1`, holds version 0 with the features of that release.
     responses:
       200: boolean; Always `true`.
 
@@ -155,10 +157,12 @@ operations:
     call: GET /v1/praetor/downgrade-check
     summary: Check whether you can return to Consul
     description: >-
-      Returns the stored objects that use features that Consul 1.16 does not have, and the access rules that it would
-      not enforce.
+      Returns the stored objects that use features that a Consul release does not have, and the access rules that it
+      would not enforce.
     permission: "`acl:write`."
     uses: [dc, consistency]
+    parameters:
+      consul: string; The Consul release to which you return, such as `1.22.1`. The default is `1.16`.
     responses:
       200: list of DowngradeObstacle; The objects to change or delete before a downgrade.
 
