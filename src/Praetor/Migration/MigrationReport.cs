@@ -53,6 +53,7 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
         }
 
         output.WriteLine("");
+        output.WriteLine("Check the items of that list yourself. The totals below count only this cluster's findings.");
         if (!hasFiles)
         {
             output.WriteLine(
