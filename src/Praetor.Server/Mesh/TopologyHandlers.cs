@@ -178,28 +178,19 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             );
         }
 
-        var fault = addresses.Select(ValidateAddress).FirstOrDefault(static it => it is not null);
-        var command = new ServiceVirtualIP
+        if (!addresses.All(static it => IPText.TryParse(it, out _)))
         {
-            Service = new() { ServiceName = new() { Name = request.Service } },
-            ManualIPs = [.. addresses.Distinct(StringComparer.Ordinal)],
-        };
-        return fault ?? await proposals.ProposeAddressesAsync(command, cancellationToken);
-    }
-
-    /// <summary>Consul's error text shows <c>&lt;nil&gt;</c> for an unparsable address.</summary>
-    private static RpcError? ValidateAddress(string text)
-    {
-        if (IPText.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal))
-        {
-            return RpcError.Invalid($"\"{address}\" is not a valid IPv4 address");
-        }
-
-        if (address is null)
-        {
+            // This is the text of Consul 1.16, which shows <nil> for an unparsable address.
             return RpcError.Invalid("\"<nil>\" is not a valid IPv4 address");
         }
 
-        return null;
+        // The state store compares the texts, so two spellings of one address could belong to two services.
+        var canonical = addresses.Select(static it => IPText.ParseHost(it).Unmap().ToString());
+        var command = new ServiceVirtualIP
+        {
+            Service = new() { ServiceName = new() { Name = request.Service } },
+            ManualIPs = [.. canonical.Distinct(StringComparer.Ordinal)],
+        };
+        return await proposals.ProposeAddressesAsync(command, cancellationToken);
     }
 }

@@ -193,6 +193,20 @@ public sealed class TopologyTests : IAsyncLifetime
         Assert.Empty((await waiting.WaitAsync(TimeSpan.FromMinutes(1))).Nodes ?? []);
     }
 
+    [Fact]
+    public async Task Manual_virtual_IPv6_address_has_one_owner_in_any_spelling()
+    {
+        await _server.WriteAsync("service-defaults", "a", "'Protocol':'tcp'");
+        await _server.WriteAsync("service-defaults", "b", "'Protocol':'tcp'");
+        var request = new ManualVirtualIPsRequest { Service = "a", ManualVIPs = ["fd00::9"] };
+        Assert.True((await _server.CallAsync(TopologyMethods.AssignManualVirtualIPs, request)).Found);
+
+        request = request with { Service = "b", ManualVIPs = ["FD00:0::9"] };
+        var reply = await _server.CallAsync(TopologyMethods.AssignManualVirtualIPs, request);
+
+        Assert.Equal("a", Assert.Single(reply.UnassignedFrom ?? []).ServiceName.Name);
+    }
+
     private async Task<string> UpstreamsAsync(
         RpcMethod<ServiceSpecificRequest, IndexedServiceList> method,
         string service
