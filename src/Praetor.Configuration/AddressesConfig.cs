@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
@@ -33,6 +34,12 @@ public sealed record AddressesConfig
     /// The address at which agents in this datacenter reach the node. Never <c>0.0.0.0</c> or <c>::</c>.
     /// </summary>
     public required IPAddress Advertise { get; init; }
+
+    /// <summary>
+    /// Whether the advertised address is an IPv6 address. Other proxies then connect over IPv6, so the service mesh on
+    /// this node uses both address families. See docs/howto/run-on-ipv6.md.
+    /// </summary>
+    public bool IsIPv6Node => !Advertise.Unmap().IsIPv4();
 
     /// <summary>The address at which other datacenters reach the node. Never <c>0.0.0.0</c> or <c>::</c>.</summary>
     public required IPAddress AdvertiseWan { get; init; }

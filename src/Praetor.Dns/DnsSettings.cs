@@ -23,6 +23,9 @@ public sealed record DnsSettings
     /// </summary>
     public bool TranslateWanAddresses { get; init; }
 
+    /// <summary>Whether the agent advertises an IPv6 address. A virtual IP then has an A and an AAAA record.</summary>
+    public bool IsIPv6Node { get; init; }
+
     /// <summary>The secret of the ACL token for lookups. Empty selects the anonymous token.</summary>
     public string Token { get; init; } = "";
 

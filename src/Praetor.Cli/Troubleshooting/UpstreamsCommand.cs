@@ -1,6 +1,5 @@
-using System.Net;
 using Praetor.Cli.Running;
-using Praetor.Foundation.Network;
+using Praetor.Model.Mesh;
 using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Troubleshooting;
@@ -10,8 +9,6 @@ namespace Praetor.Cli.Troubleshooting;
 /// </summary>
 internal sealed class UpstreamsCommand : Command
 {
-    private static readonly IPNetwork VirtualAddresses = IPText.ParseNetwork("240.0.0.0/4");
-
     private readonly EnvoyAdmin _admin;
 
     public UpstreamsCommand() => _admin = new EnvoyAdmin(Flags);
@@ -45,7 +42,7 @@ internal sealed class UpstreamsCommand : Command
         WriteSection(
             context,
             "Upstream IPs (transparent proxy only)",
-            [.. upstreams.Where(static it => it is { Id: "", Addresses.Count: > 0 }).Select(FormatLine)]
+            [.. upstreams.Where(static it => it is { Id: "", Addresses.Count: > 0 }).Select(FormatLine).Distinct()]
         );
         context.Output.WriteLine("If an upstream of a transparent proxy is missing:");
         context.Output.WriteLine("-> Check that an intention allows this service to call it.");
@@ -55,9 +52,7 @@ internal sealed class UpstreamsCommand : Command
 
     private static string FormatLine(DumpedUpstream upstream)
     {
-        var isVirtual = upstream.Addresses.Any(static it =>
-            IPText.TryParse(it, out var ip) && VirtualAddresses.Contains(ip)
-        );
+        var isVirtual = upstream.Addresses.Any(static it => VirtualIPForms.Parse(it) is not null);
         return $"[{string.Join(' ', upstream.Addresses)}] {(isVirtual ? "true" : "false")} [{string.Join(' ', upstream.Clusters)}]";
     }
 

@@ -1,5 +1,6 @@
 using Praetor.Dns.Messages;
 using Praetor.Dns.Questions;
+using Praetor.Model.Mesh;
 
 namespace Praetor.Dns.Answers;
 
@@ -38,14 +39,18 @@ internal sealed class CatalogAnswers(DnsSettings settings, Random random)
             case Lookup.Address { Value: var address }:
                 AddAddress(plan, type, new CatalogAddress(address.ToString()));
                 break;
-            case Lookup.Virtual when found.Address is { Data: { } data } address:
-                // The query type is ignored, as in Consul.
-                plan.Add(new Record(address.Type, settings.NodeTtl, null, data));
+            case Lookup.Virtual when found.Address is { Data: not null } address:
+                AddAddress(plan, type, ChooseVirtualIP(address, type));
                 break;
             default:
                 break;
         }
     }
+
+    private CatalogAddress ChooseVirtualIP(CatalogAddress address, RecordType type) =>
+        settings.IsIPv6Node && VirtualIPForms.Parse(address.Text) is { } forms
+            ? new CatalogAddress((type == RecordType.A ? forms.IPv4 : forms.IPv6).ToString())
+            : address;
 
     private void AddAddress(ResponsePlan plan, RecordType type, CatalogAddress address)
     {

@@ -118,7 +118,7 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
         return new AgentServiceHealth
         {
             AggregatedStatus = Aggregate(checks),
-            Service = AgentServices.From(entry.Service, agent.Datacenter),
+            Service = AgentServices.From(entry.Service, agent),
             Checks = [.. checks.Select(AgentHealthCheck.From)],
         };
     }

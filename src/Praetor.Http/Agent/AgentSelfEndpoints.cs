@@ -64,8 +64,9 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
     {
         var config = agent.Agent.Config;
         var requiresCertificate = config.Tls.Grpc.VerifiesIncoming ? "true" : "false";
+        var isIPv6Node = config.Addresses.IsIPv6Node ? "true" : "false";
         return FormattableString.Invariant(
-            $$"""{"Plaintext":{{FindPort(config.Addresses.Grpc)}},"TLS":{{FindPort(config.Addresses.GrpcTls)}},"VerifyIncoming":{{requiresCertificate}},"Loopback":"{{(local.IsLoopback() ? local : null)}}"}"""
+            $$"""{"Plaintext":{{FindPort(config.Addresses.Grpc)}},"TLS":{{FindPort(config.Addresses.GrpcTls)}},"VerifyIncoming":{{requiresCertificate}},"IPv6Node":{{isIPv6Node}},"Loopback":"{{(local.IsLoopback() ? local : null)}}"}"""
         );
 
         int FindPort(IEnumerable<ListenAddress> listeners) =>

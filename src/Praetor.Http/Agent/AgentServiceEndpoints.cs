@@ -68,7 +68,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         var services = new SortedList<string, AgentService>(StringComparer.Ordinal);
         foreach (var service in matching)
         {
-            services.Add(service.ID, AgentServices.From(service, agent.Datacenter));
+            services.Add(service.ID, AgentServices.From(service, agent));
         }
 
         await exchange.RespondWithJsonAsync(
@@ -141,9 +141,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     }
 
     private AgentService WithHash(NodeService service) =>
-        _hashed
-            .GetValue(service, it => new(() => AgentServices.WithHash(AgentServices.From(it, agent.Datacenter))))
-            .Value;
+        _hashed.GetValue(service, it => new(() => AgentServices.WithHash(AgentServices.From(it, agent)))).Value;
 
     private async ValueTask RegisterAsync(ApiExchange exchange)
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Praetor.Foundation.Wire;
+using Praetor.Http.Requests;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
 using Praetor.Model.Services;
@@ -12,7 +13,7 @@ internal static class AgentServices
     private static readonly Weights DefaultWeights = new() { Passing = 1, Warning = 1 };
 
     /// <summary>The service without the members that the agent's endpoints do not show.</summary>
-    public static AgentService From(NodeService service, string datacenter) =>
+    public static AgentService From(NodeService service, ApiAgent agent) =>
         new()
         {
             Kind = service.Kind,
@@ -24,13 +25,13 @@ internal static class AgentServices
             Ports = service.Ports,
             Address = service.Address,
             SocketPath = service.SocketPath,
-            TaggedAddresses = service.TaggedAddresses,
+            TaggedAddresses = agent.ChooseTranslation(agent.Datacenter).Translate(service).TaggedAddresses,
             Weights = service.Weights ?? DefaultWeights,
             EnableTagOverride = service.EnableTagOverride,
             Proxy = HasProxy(service) ? AgentServiceProxy.From(service.Proxy) : null,
             Connect = service.Connect.Native ? new ServiceConnect { Native = true } : null,
             PeerName = service.PeerName,
-            Datacenter = datacenter,
+            Datacenter = agent.Datacenter,
             Locality = service.Locality,
         };
 

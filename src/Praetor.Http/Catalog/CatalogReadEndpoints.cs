@@ -60,10 +60,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                 Source = Reads.Near(exchange.Query, agent),
             },
-            (it, reply) =>
-                it.RespondWithJsonListAsync(
-                    agent.TranslatesFor(it) ? reply.Nodes?.Select(WanAddresses.Translate).ToList() : reply.Nodes
-                )
+            (it, reply) => it.RespondWithJsonListAsync(agent.ChooseTranslation(it).Translate(reply.Nodes))
         );
 
     private ValueTask ServicesAsync(ApiExchange exchange) =>
@@ -124,9 +121,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             },
             (it, reply) =>
                 it.RespondWithJsonListAsync(
-                    agent.TranslatesFor(it)
-                        ? reply.ServiceNodes?.Select(WanAddresses.Translate).ToList()
-                        : reply.ServiceNodes,
+                    agent.ChooseTranslation(it).Translate(reply.ServiceNodes),
                     static (json, instance) => Normalized.Create(instance).WriteJson(json)
                 )
         );
@@ -142,9 +137,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
                 (it, reply) =>
                     it.RespondWithJsonAsync(
-                        Normalized.Create(
-                            agent.TranslatesFor(it) ? WanAddresses.Translate(reply.NodeServices) : reply.NodeServices
-                        ),
+                        Normalized.Create(agent.ChooseTranslation(it).Translate(reply.NodeServices)),
                         Reads.WriteOrNull
                     )
             );
@@ -164,9 +157,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 },
                 (it, reply) =>
                     it.RespondWithJsonAsync(
-                        Normalized.Create(
-                            agent.TranslatesFor(it) ? WanAddresses.Translate(reply.NodeServices) : reply.NodeServices
-                        )
+                        Normalized.Create(agent.ChooseTranslation(it).Translate(reply.NodeServices))
                     )
             );
 }

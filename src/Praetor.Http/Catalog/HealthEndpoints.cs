@@ -130,16 +130,14 @@ internal sealed class HealthEndpoints(ApiAgent agent)
             // Consul validates ?passing after the read, so the error has the query headers of a normal response.
             (it, reply) =>
                 isValid
-                    ? RespondWithInstancesAsync(it, Translated(it, InstanceFilter.ByHealth(reply.Nodes, health)))
+                    ? RespondWithInstancesAsync(
+                        it,
+                        agent.ChooseTranslation(it).Translate(InstanceFilter.ByHealth(reply.Nodes, health))
+                    )
                     : it.RespondBadRequestAsync("Invalid value for ?passing"),
             marksErrors: false
         );
     }
-
-    private IReadOnlyList<CheckServiceNode>? Translated(
-        ApiExchange exchange,
-        IReadOnlyList<CheckServiceNode>? instances
-    ) => agent.TranslatesFor(exchange) ? instances?.Select(WanAddresses.Translate).ToList() : instances;
 
     private static ValueTask RespondWithInstancesAsync(
         ApiExchange exchange,

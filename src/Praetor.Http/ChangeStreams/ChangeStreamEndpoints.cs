@@ -63,7 +63,7 @@ internal sealed class ChangeStreamEndpoints(ApiAgent agent)
                 ? ReaderEndpoints.CreateRead(exchange, ReadSubject.Service, first.Service)
                 : ReaderEndpoints.CreateRead(exchange, ReadSubject.Prefix, first.Prefix)
         );
-        var events = new ChangeStreamWriter(exchange, agent.TranslatesFor(exchange));
+        var events = new ChangeStreamWriter(exchange, agent.ChooseTranslation(exchange));
         for (var request = first; request is not null; )
         {
             request = await SendNextAsync(exchange, events, request);

@@ -10,8 +10,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.ChangeStreams;
 
 /// <summary>Converts the replies of a server to the events of docs/reference/change-stream.md.</summary>
-/// <param name="translates">Whether instances get their WAN addresses.</param>
-internal sealed class ChangeStreamWriter(ApiExchange exchange, bool translates)
+/// <param name="translation">Changes the addresses of instances.</param>
+internal sealed class ChangeStreamWriter(ApiExchange exchange, AddressTranslation translation)
 {
     // A larger change is encoded for each client, so that its values can be sent in pieces.
     private const int SharedBytesMax = 16 * 1024;
@@ -133,7 +133,7 @@ internal sealed class ChangeStreamWriter(ApiExchange exchange, bool translates)
         exchange.IsFull(json) ? exchange.SendPartAsync(json) : ValueTask.CompletedTask;
 
     private void WriteInstance(Utf8JsonWriter json, CheckServiceNode instance) =>
-        HealthEndpoints.Instances.Write(json, translates ? WanAddresses.Translate(instance) : instance);
+        HealthEndpoints.Instances.Write(json, translation.Translate(instance));
 
     private static void WriteDeleted(Utf8JsonWriter json, DeletedInstance instance)
     {

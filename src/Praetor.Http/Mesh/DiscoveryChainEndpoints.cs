@@ -7,6 +7,7 @@ using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Model.Chains;
+using Praetor.Model.Mesh;
 
 namespace Praetor.Http.Mesh;
 
@@ -69,8 +70,16 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent age
                 OverrideMeshGateway = overrides.OverrideMeshGateway,
                 OverrideProtocol = overrides.OverrideProtocol,
             },
-            static (it, reply) => it.RespondWithJsonAsync(reply.Chain, WriteChain)
+            (it, reply) => it.RespondWithJsonAsync(TranslateVirtualIPs(reply.Chain), WriteChain)
         );
+
+    private DiscoveryChain? TranslateVirtualIPs(DiscoveryChain? chain) =>
+        agent.Agent.Config.Addresses.IsIPv6Node && chain is { AutoVirtualIPs: { } addresses }
+            ? chain with
+            {
+                AutoVirtualIPs = [.. addresses.Select(VirtualIPForms.ToIPv6)],
+            }
+            : chain;
 
     private static void WriteChain(Utf8JsonWriter json, DiscoveryChain? chain)
     {

@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
 using Praetor.Http.Agent;
-using Praetor.Http.Catalog;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
@@ -159,9 +158,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                         Nodes =
                         [
                             .. from instance in reply.Nodes ?? []
-                            select NamedPorts.ShowDefault(
-                                agent.TranslatesFrom(reply.Datacenter) ? WanAddresses.Translate(instance) : instance
-                            ),
+                            select NamedPorts.ShowDefault(agent.ChooseTranslation(reply.Datacenter).Translate(instance)),
                         ],
                     }
                 )

@@ -5,6 +5,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Foundation.Diagnostics;
 using Praetor.Foundation.Logging;
+using Praetor.Http.Catalog;
 using Praetor.Http.Exchanges;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Proxies;
@@ -39,15 +40,13 @@ public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessV
     /// <summary>Whether the agent is a server.</summary>
     public bool IsServer => Agent.Config.Node.Server;
 
-    /// <summary>
-    /// Whether the response uses <c>wan</c> addresses, because translation is enabled and the request is for another
-    /// datacenter.
-    /// </summary>
-    internal bool TranslatesFor(ApiExchange exchange) =>
-        TranslatesFrom(ReadOptions.GetDatacenter(exchange.Query, Datacenter));
+    /// <summary>How the addresses change in the response to a request, which may name another datacenter.</summary>
+    internal AddressTranslation ChooseTranslation(ApiExchange exchange) =>
+        ChooseTranslation(ReadOptions.GetDatacenter(exchange.Query, Datacenter));
 
-    /// <summary>Whether responses about a datacenter use <c>wan</c> addresses.</summary>
-    internal bool TranslatesFrom(string datacenter) => Agent.Config.Addresses.TranslateWan && datacenter != Datacenter;
+    /// <summary>How the addresses change in responses about a datacenter.</summary>
+    internal AddressTranslation ChooseTranslation(string datacenter) =>
+        new(Agent.Config.Addresses.TranslateWan && datacenter != Datacenter, Agent.Config.Addresses.IsIPv6Node);
 }
 
 /// <summary>The operations on the whole process that endpoints can call.</summary>

@@ -53,6 +53,7 @@ internal static class DnsInterface
             Datacenter = config.Node.Datacenter,
             NodeName = config.Node.Name,
             TranslateWanAddresses = config.Addresses.TranslateWan,
+            IsIPv6Node = config.Addresses.IsIPv6Node,
             Token = token,
             AllowStale = config.Dns.AllowStale,
             StaleMax = config.Dns.MaxStale.ToTimeSpan(),

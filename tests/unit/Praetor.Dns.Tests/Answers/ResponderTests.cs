@@ -667,18 +667,44 @@ public sealed class ResponderTests
     }
 
     [Fact]
-    public void Virtual_name_gets_an_A_record_for_any_query_type()
+    public void Virtual_name_gets_the_virtual_IP_of_its_service()
     {
         _catalog.VirtualIPs["web"] = "240.0.0.1";
         var settings = Client.Settings with { NodeTtl = 5 };
 
         Assert.Equal(["web.virtual.consul. 5 A 240.0.0.1"], Ask("web.virtual.consul", RecordType.A, settings).Answers);
-        Assert.Equal(
-            ["web.virtual.consul. 5 A 240.0.0.1"],
-            Ask("web.virtual.consul", RecordType.Srv, settings).Answers
-        );
         var none = Ask("db.virtual.consul", RecordType.A);
         Assert.Equal((0, 0, 0), (none.Code, none.Answers.Count, none.Authority.Count));
+    }
+
+    [Theory]
+    [InlineData("Aaaa")]
+    [InlineData("Srv")]
+    [InlineData("Txt")]
+    public void Virtual_IP_is_an_additional_record_for_another_query_type(string type)
+    {
+        _catalog.VirtualIPs["web"] = "240.0.0.1";
+
+        var response = Ask("web.virtual.consul", Enum.Parse<RecordType>(type));
+
+        Assert.Equal((0, 0), (response.Code, response.Answers.Count));
+        Assert.Equal(["web.virtual.consul. 0 A 240.0.0.1"], response.Extras);
+    }
+
+    /// <summary>A server of Consul 1.22 can send the IPv6 form.</summary>
+    [Theory]
+    [InlineData("240.0.0.7")]
+    [InlineData("2000::ffff:0:7")]
+    public void IPv6_node_returns_each_form_of_a_virtual_IP_for_its_record_type(string fromServer)
+    {
+        _catalog.VirtualIPs["web"] = fromServer;
+        var settings = Client.Settings with { IsIPv6Node = true };
+
+        Assert.Equal(["web.virtual.consul. 0 A 240.0.0.7"], Ask("web.virtual.consul", RecordType.A, settings).Answers);
+        Assert.Equal(
+            ["web.virtual.consul. 0 AAAA 2000::ffff:0:7"],
+            Ask("web.virtual.consul", RecordType.Aaaa, settings).Answers
+        );
     }
 
     [Theory]
