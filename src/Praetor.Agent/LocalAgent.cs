@@ -362,6 +362,7 @@ public sealed class LocalAgent
                 AllowRemoteScripts = config.Checks.EnableScripts,
                 AllowLocalScripts = config.Checks.EnableLocalScripts,
                 MergesCentralConfig = config.Connect.MergesServiceConfig,
+                IsIPv6Node = config.Addresses.IsIPv6Node,
                 SidecarPortMin = config.Ports.SidecarMin,
                 SidecarPortMax = config.Ports.SidecarMax,
             },

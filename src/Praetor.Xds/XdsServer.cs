@@ -249,6 +249,7 @@ public sealed class XdsServer
         )
         {
             Domains = Array.FindAll(domains, static it => it.Length > 0),
+            IsIPv6Node = agent.Config.Addresses.IsIPv6Node,
         };
     }
 

@@ -16,6 +16,9 @@ internal sealed record RegistrationSettings
     /// </summary>
     public bool MergesCentralConfig { get; init; }
 
+    /// <summary>Whether the agent advertises an IPv6 address, at which other proxies reach the sidecars.</summary>
+    public bool IsIPv6Node { get; init; }
+
     /// <summary>The first port of the range for sidecars.</summary>
     public required int SidecarPortMin { get; init; }
 

@@ -158,7 +158,7 @@ internal sealed class ServiceRegistrations(
                 );
             }
 
-            sidecar = Sidecars.BuildDefinition(definition, wanted, port);
+            sidecar = Sidecars.BuildDefinition(definition, wanted, port, settings.IsIPv6Node);
             // Only API requests are checked here. As in Consul, an agent starts even if the servers will reject a proxy
             // from its configuration files.
             if (

@@ -45,7 +45,13 @@ internal static class Sidecars
     /// <param name="owner">The service.</param>
     /// <param name="sidecar">The service's <c>Connect.SidecarService</c>.</param>
     /// <param name="port">The port, unless the definition has one.</param>
-    public static ServiceDefinition BuildDefinition(ServiceDefinition owner, ServiceDefinition sidecar, int port)
+    /// <param name="isIPv6Node">Whether the agent advertises an IPv6 address. This affects only the default check.</param>
+    public static ServiceDefinition BuildDefinition(
+        ServiceDefinition owner,
+        ServiceDefinition sidecar,
+        int port,
+        bool isIPv6Node = false
+    )
     {
         var ownerId = owner.ID.Length > 0 ? owner.ID : owner.Name;
         var proxy = AddLocalService(sidecar.Proxy ?? ConnectProxyConfig.Empty, owner);
@@ -73,7 +79,7 @@ internal static class Sidecars
             ? definition
             : definition with
             {
-                Checks = DefaultChecks(definition, ownerId),
+                Checks = DefaultChecks(definition, ownerId, isIPv6Node),
             };
     }
 
@@ -96,9 +102,8 @@ internal static class Sidecars
         };
 
     /// <summary>Checks whether the proxy listens, and the health of its service.</summary>
-    private static CheckType[] DefaultChecks(ServiceDefinition sidecar, string ownerId)
+    private static CheckType[] DefaultChecks(ServiceDefinition sidecar, string ownerId, bool isIPv6Node)
     {
-        var address = sidecar.Address.Length > 0 ? sidecar.Address : sidecar.Proxy?.LocalServiceAddress ?? "";
         var alias = new CheckType { Name = $"Connect Sidecar Aliasing {ownerId}", AliasService = ownerId };
         return sidecar.Port == 0
             ? [alias]
@@ -107,10 +112,22 @@ internal static class Sidecars
                 new CheckType
                 {
                     Name = "Connect Sidecar Listening",
-                    Tcp = HostPort.Join(address.Length > 0 ? address : LoopbackAddress, sidecar.Port),
+                    Tcp = HostPort.Join(ChooseCheckHost(sidecar, isIPv6Node), sidecar.Port),
                     Interval = CheckInterval,
                 },
                 alias,
             ];
     }
+
+    /// <summary>
+    /// Other proxies reach a sidecar without an address at the node's address. The check uses the same address family,
+    /// or it would pass for a listener that no other proxy can reach.
+    /// </summary>
+    private static string ChooseCheckHost(ServiceDefinition sidecar, bool isIPv6Node) =>
+        sidecar switch
+        {
+            { Address.Length: > 0 } => sidecar.Address,
+            { Proxy.LocalServiceAddress: not ("" or LoopbackAddress) and var local } => local,
+            _ => isIPv6Node ? "::1" : LoopbackAddress,
+        };
 }

@@ -30,6 +30,9 @@ internal sealed record NewGateway : INewInstance
 
     public HostAndPort? WanAddress { get; init; }
 
+    /// <summary>Whether the agent advertises an IPv6 address. The gateway's check then uses IPv6, as its clients do.</summary>
+    public bool IsIPv6Node { get; init; }
+
     public string ProxyCheckId => $"service:{Name}";
 
     public IEnumerable<IPEndPoint> ProxyAddresses => [new(IPAddress.Any, (int)Port)];
@@ -98,7 +101,7 @@ internal sealed record NewGateway : INewInstance
             ["Check"] = new JsonObject
             {
                 ["Name"] = $"{Kind} listening",
-                ["TCP"] = $"127.0.0.1:{Port}",
+                ["TCP"] = IsIPv6Node ? $"[::1]:{Port}" : $"127.0.0.1:{Port}",
                 ["Interval"] = "10s",
             },
         };

@@ -76,7 +76,17 @@ internal abstract class NewGatewayCommand : ApiCommand
         async Task<int> SetUpAsync(ApiClient client, Rollback rollback)
         {
             await new GatewayConfig(client, name).EnsureAsync(gateway, rollback, signal.Token);
-            var outcome = await FinishAsync(context, client, gateway, rollback, signal.Token);
+            var isIPv6Node = await client.Agent.IsIPv6NodeAsync(signal.Token) == true;
+            var outcome = await FinishAsync(
+                context,
+                client,
+                gateway with
+                {
+                    IsIPv6Node = isIPv6Node,
+                },
+                rollback,
+                signal.Token
+            );
             if (!outcome.IsChange && rollback.HasSteps)
             {
                 context.Error.WriteLine($"The gateway {name} had lost its configuration, which was written again.");

@@ -61,7 +61,7 @@ internal static class UpstreamKeys
             "local_bind_address",
             "",
             "The address on which the proxy accepts the application's connections to this upstream. The default "
-                + "is 127.0.0.1."
+                + "is 127.0.0.1, and on an IPv6 node also ::1."
         )
         .HasEffect();
 

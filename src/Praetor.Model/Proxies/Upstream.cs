@@ -43,7 +43,8 @@ public sealed partial record Upstream
     public string Datacenter { get; init; } = "";
 
     /// <summary>
-    /// The address on which the proxy listens for connections to this upstream. The default is <c>127.0.0.1</c>.
+    /// The address on which the proxy listens for connections to this upstream. The default is <c>127.0.0.1</c>,
+    /// and on an IPv6 node also <c>::1</c>.
     /// </summary>
     [JsonField(OmitEmpty = true, Aliases = ["local_bind_address"])]
     public string LocalBindAddress { get; init; } = "";

@@ -140,7 +140,7 @@ internal static class SupportedFields
         access_loggers.stream.StderrAccessLog log_format
         core.SubstitutionFormatString text_format text_format_source json_format
         core.Address socket_address pipe
-        core.SocketAddress address port_value
+        core.SocketAddress address port_value ipv4_compat
         core.Pipe path mode
         core.CidrRange address_prefix prefix_len
         core.ConfigSource ads resource_api_version initial_fetch_timeout

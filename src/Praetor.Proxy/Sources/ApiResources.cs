@@ -110,8 +110,9 @@ internal sealed class ApiResources
         return all;
     }
 
-    /// <inheritdoc cref="Clusters"/>
-    public Dictionary<string, IMessage?> Listeners()
+    /// <summary>The listeners by name. A value is null until the listener's data has arrived.</summary>
+    /// <param name="isIPv6Node">Whether an upstream without an address listens on <c>::1</c> too.</param>
+    public Dictionary<string, IMessage?> Listeners(bool isIPv6Node)
     {
         var all = new Dictionary<string, IMessage?>();
         if (NeedsExternalAuthorization(_sidecar))
@@ -126,31 +127,42 @@ internal sealed class ApiResources
 
         foreach (var (upstream, watch) in _watches.Upstreams)
         {
-            var address =
-                upstream.LocalBindPort > 0
-                    ? CreateAddress(
-                        upstream.LocalBindAddress is "" ? Loopback : upstream.LocalBindAddress,
-                        upstream.LocalBindPort
-                    )
-                    : new Address
+            foreach (var address in ListAddresses(upstream, isIPv6Node))
+            {
+                var place = address.Pipe?.Path ?? $"{address.SocketAddress.Address}:{upstream.LocalBindPort}";
+                all[$"{upstream.DestinationName}:{place}"] = watch?.Value is null
+                    ? null
+                    : new Listener
                     {
-                        Pipe = new()
-                        {
-                            Path = upstream.LocalBindSocketPath,
-                            Mode = ParseMode(upstream.LocalBindSocketMode),
-                        },
+                        Address = address,
+                        FilterChains = { new FilterChain { Filters = { To(FormatClusterName(upstream)) } } },
                     };
-            var place = address.Pipe?.Path ?? $"{address.SocketAddress.Address}:{upstream.LocalBindPort}";
-            all[$"{upstream.DestinationName}:{place}"] = watch?.Value is null
-                ? null
-                : new Listener
-                {
-                    Address = address,
-                    FilterChains = { new FilterChain { Filters = { To(FormatClusterName(upstream)) } } },
-                };
+            }
         }
 
         return all;
+    }
+
+    private Address[] ListAddresses(AgentUpstream upstream, bool isIPv6Node)
+    {
+        var port = upstream.LocalBindPort;
+        if (port <= 0)
+        {
+            var pipe = new Pipe { Path = upstream.LocalBindSocketPath, Mode = ParseMode(upstream.LocalBindSocketMode) };
+            return [new Address { Pipe = pipe }];
+        }
+
+        if (upstream.LocalBindAddress.Length > 0)
+        {
+            return [CreateAddress(upstream.LocalBindAddress, port)];
+        }
+
+        // An upstream with an explicit address keeps its port.
+        return
+            isIPv6Node
+            && !(_proxy.Upstreams ?? []).Any(it => it.LocalBindPort == port && it.LocalBindAddress is "::1" or "::")
+            ? [CreateAddress(Loopback, port), CreateAddress("::1", port)]
+            : [CreateAddress(Loopback, port)];
     }
 
     private static bool NeedsExternalAuthorization(AgentService sidecar) =>

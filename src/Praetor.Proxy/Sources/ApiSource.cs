@@ -67,15 +67,34 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
                 + "and denies sources whose intentions have permissions or a JWT. "
                 + $"The proxy cannot use xDS, because {XdsAdvice}"
         );
+        var isIPv6Node = await IsIPv6NodeAsync(log, time, stopping);
         for (var current = sidecar; ; )
         {
             await UntilFirstEndsAsync(
                 [
-                    token => FollowAsync(current, tables, log, time, token),
+                    token => FollowAsync(current, isIPv6Node, tables, log, time, token),
                     async token => current = await NextRegistrationAsync(current, log, time, token),
                 ],
                 stopping
             );
+        }
+    }
+
+    /// <summary>Waits until the agent responds, without which the proxy would get no certificate either.</summary>
+    private async Task<bool> IsIPv6NodeAsync(ProxyLog log, TimeProvider time, CancellationToken stopping)
+    {
+        for (var failures = 1; ; failures++)
+        {
+            try
+            {
+                return await client.Agent.IsIPv6NodeAsync(stopping) == true;
+            }
+            catch (ApiException failure)
+            {
+                log.Failed("source", $"cannot read the address family of the agent, will retry: {failure.Message}");
+            }
+
+            await Task.Delay(Retries.After(failures), time, stopping);
         }
     }
 
@@ -118,6 +137,7 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
     /// </summary>
     private async Task FollowAsync(
         AgentService registration,
+        bool isIPv6Node,
         ProxyTables tables,
         ProxyLog log,
         TimeProvider time,
@@ -140,7 +160,7 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
                 if (ApiResources.Build(registration, watches, log) is { } resources)
                 {
                     Replace(tables, TypeUrls.Clusters, resources.Clusters());
-                    Replace(tables, TypeUrls.Listeners, resources.Listeners());
+                    Replace(tables, TypeUrls.Listeners, resources.Listeners(isIPv6Node));
                 }
             }
         }

@@ -27,15 +27,10 @@ public sealed class AgentApi
     /// </summary>
     public async Task<AgentSelfXdsPorts?> FindGrpcPortsAsync(CancellationToken cancellationToken)
     {
-        var response = await _transport.SendAsync(
-            ApiRequest.Get("/v1/agent/self").With("grpc-ports", "1"),
-            cancellationToken
-        );
-        if (response.GrpcPorts is { } ports)
+        var (response, ports) = await ReadProxyFactsAsync(cancellationToken);
+        if (ports is not null)
         {
-            return new ApiResponse(HttpStatusCode.OK, null, Encoding.UTF8.GetBytes(ports))
-                .Record<AgentSelfXdsPorts>()
-                .Value;
+            return ports;
         }
 
         if (response.Status == HttpStatusCode.Forbidden)
@@ -45,6 +40,37 @@ public sealed class AgentApi
 
         // An agent without a gRPC port omits the whole member. Older Consul agents omit only the ports.
         return response.Record<AgentSelf>().Value.Xds is { } xds ? xds.Ports : new();
+    }
+
+    /// <summary>
+    /// Whether the agent's service mesh uses IPv6. Praetor tells every client. Returns null if the agent does not tell,
+    /// as Consul does not without <c>agent:read</c>.
+    /// </summary>
+    public async Task<bool?> IsIPv6NodeAsync(CancellationToken cancellationToken)
+    {
+        var (response, ports) = await ReadProxyFactsAsync(cancellationToken);
+        if (ports is not null)
+        {
+            return ports.IPv6Node;
+        }
+
+        // A reverse proxy may reject the path with any status. In Consul, the bind address decides.
+        return (int)response.Status is >= 400 and < 500 and not 429
+            ? null
+            : response.Record<AgentSelf>().Value.Config.BindAddr.Contains(':', StringComparison.Ordinal);
+    }
+
+    /// <summary>Reads <c>/v1/agent/self</c> with the header that needs no permission. Consul sends no such header.</summary>
+    private async Task<(ApiResponse Response, AgentSelfXdsPorts? Header)> ReadProxyFactsAsync(
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ApiRequest.Get("/v1/agent/self").With("grpc-ports", "1");
+        var response = await _transport.SendAsync(request, cancellationToken);
+        var header = response.GrpcPorts is { } json
+            ? new ApiResponse(HttpStatusCode.OK, null, Encoding.UTF8.GetBytes(json)).Record<AgentSelfXdsPorts>().Value
+            : null;
+        return (response, header);
     }
 
     /// <summary>The members that the agent knows.</summary>

@@ -38,6 +38,9 @@ public sealed partial record AgentSelfXdsPorts
     /// <summary>Whether the TLS port requires a client certificate. Consul does not report this.</summary>
     public bool VerifyIncoming { get; init; }
 
+    /// <summary>Whether the agent advertises an IPv6 address. Consul does not report this.</summary>
+    public bool IPv6Node { get; init; }
+
     /// <summary>The address that the request has reached, if that is a loopback address. Consul does not report this.</summary>
     public string Loopback { get; init; } = "";
 }
@@ -52,6 +55,9 @@ public sealed partial record AgentSelfConfig
 
     /// <summary>The agent's node ID, a UUID.</summary>
     public string NodeID { get; init; } = "";
+
+    /// <summary>The setting <c>bind_addr</c>. Consul reports it since version 1.22.</summary>
+    public string BindAddr { get; init; } = "";
 
     /// <summary>Whether it is a server.</summary>
     public bool Server { get; init; }

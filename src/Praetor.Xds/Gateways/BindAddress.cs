@@ -24,7 +24,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
         var settings = new FreeSettings(service.Proxy.Config, context);
         List<BindAddress> all = IsSet("no_default_bind")
             ? []
-            : [new("default", service.Address.Length > 0 ? service.Address : "0.0.0.0", service.EffectivePort)];
+            : [.. ListDefaultHosts(context, service).Select(it => new BindAddress("default", it, service.EffectivePort))];
         if (IsSet("bind_tagged_addresses") && service.TaggedAddresses is { } tagged)
         {
             // Skip the virtual IPs of a terminating gateway's services, because no host can bind them.
@@ -63,5 +63,16 @@ internal sealed record BindAddress(string Name, string Host, int Port)
 
             return isUsable;
         }
+    }
+
+    /// <summary>Envoy accepts only IPv4 on <c>0.0.0.0</c>, and only IPv6 on <c>::</c>.</summary>
+    private static string[] ListDefaultHosts(RenderContext context, NodeService service)
+    {
+        if (service.Address.Length > 0)
+        {
+            return [service.Address];
+        }
+
+        return context.AgentSettings.IsIPv6Node ? ["0.0.0.0", "::"] : ["0.0.0.0"];
     }
 }

@@ -28,10 +28,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
     {
         var settings = new FreeSettings(Config.Config, context);
         var protocol = NameCase.Lower(settings.Text("protocol"));
-        var host =
-            settings.Text("bind_address") is { Length: > 0 } bound ? bound
-            : Proxy.Service.Address is { Length: > 0 } own ? own
-            : "0.0.0.0";
+        var host = InboundHost.Choose(settings, Proxy.Service.Address, context.AgentSettings);
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Inbound };
         try
         {
@@ -112,7 +109,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         RenderContext context,
         ResourceSet resources,
         FreeSettings settings,
-        string host,
+        InboundHost host,
         ExposePath path
     )
     {
@@ -147,7 +144,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         var listener = Style.NewListener(
             context,
             $"exposed_path_{letters}",
-            Basics.CreateAddress(host, path.ListenerPort),
+            host.CreateAddress(path.ListenerPort),
             TrafficDirection.Inbound
         );
         listener.FilterChains.Add(

@@ -5,6 +5,7 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
 using Praetor.Mesh.Chains;
+using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -44,7 +45,8 @@ internal sealed class OutboundListener(
     public static int GetPort(ConnectProxyConfig proxy) =>
         proxy.TransparentProxy.OutboundListenerPort is not 0 and var port ? port : PortDefault;
 
-    public static string FormatName(ConnectProxyConfig proxy) => ListenerStyle.FormatName(Name, CreateAddress(proxy));
+    public static IEnumerable<string> ListNames(ConnectProxyConfig proxy, AgentSettings agent) =>
+        ListAddresses(proxy, agent).Select(static it => ListenerStyle.FormatName(Name, it));
 
     public void Add()
     {
@@ -57,7 +59,29 @@ internal sealed class OutboundListener(
         AddExplicitUpstreams(services);
         AddDestinations(destinations);
 
-        var listener = style.NewListener(context, Name, CreateAddress(_config), TrafficDirection.Outbound);
+        FilterChain? passthrough = null;
+        if (identity?.Mesh.TransparentProxy.MeshDestinationsOnly == false)
+        {
+            resources.Add(Clusters.ForOriginalDestination(Passthrough, default));
+            passthrough = new FilterChain { Filters = { style.Tcp(context, $"upstream.{Passthrough}", Passthrough) } };
+        }
+
+        if (_chains.Count > 0 || passthrough is not null)
+        {
+            foreach (var address in ListAddresses(_config, context.AgentSettings))
+            {
+                resources.Add(BuildListener(address, passthrough), _routes);
+            }
+        }
+    }
+
+    private static IEnumerable<Address> ListAddresses(ConnectProxyConfig proxy, AgentSettings agent) =>
+        agent.LoopbackHosts.Select(host => Basics.CreateAddress(host, GetPort(proxy)));
+
+    private Listener BuildListener(Address address, FilterChain? passthrough)
+    {
+        var listener = style.NewListener(context, Name, address, TrafficDirection.Outbound);
+        listener.DefaultFilterChain = passthrough;
         listener.FilterChains.Add(
             _chains.OrderBy(static it => GetSortKey(it.FilterChainMatch), StringComparer.Ordinal)
         );
@@ -67,22 +91,8 @@ internal sealed class OutboundListener(
             listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
         }
 
-        if (identity?.Mesh.TransparentProxy.MeshDestinationsOnly == false)
-        {
-            resources.Add(Clusters.ForOriginalDestination(Passthrough, default));
-            listener.DefaultFilterChain = new FilterChain
-            {
-                Filters = { style.Tcp(context, $"upstream.{Passthrough}", Passthrough) },
-            };
-        }
-
-        if (_chains.Count > 0 || listener.DefaultFilterChain is not null)
-        {
-            resources.Add(listener, _routes);
-        }
+        return listener;
     }
-
-    private static Address CreateAddress(ConnectProxyConfig proxy) => Basics.CreateAddress("127.0.0.1", GetPort(proxy));
 
     /// <summary>Adds the clusters of services, and claims the virtual IPs that the servers have given them.</summary>
     private List<Reached> Reach(IReadOnlyList<string> names)
@@ -121,7 +131,7 @@ internal sealed class OutboundListener(
                         targets,
                         own?.Virtual ?? [],
                         filter,
-                        Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []])
+                        ClaimVirtual([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []])
                     )
                 );
             }
@@ -160,7 +170,7 @@ internal sealed class OutboundListener(
             if (clusters is not null && filter is not null)
             {
                 resources.Add(clusters);
-                if (Claim(claims?.Virtual ?? []) is { Count: > 0 } addresses)
+                if (ClaimVirtual(claims?.Virtual ?? []) is { Count: > 0 } addresses)
                 {
                     AddChain(CreateMatch(addresses), filter.Filter);
                 }
@@ -172,7 +182,7 @@ internal sealed class OutboundListener(
     {
         foreach (var (targets, tagged, filter, addresses) in found)
         {
-            addresses.AddRange(Claim(tagged));
+            addresses.AddRange(ClaimVirtual(tagged));
             AddDirect(targets);
 
             if (addresses.Count > 0)
@@ -238,7 +248,7 @@ internal sealed class OutboundListener(
             resources.Add(destination.Clusters);
             foreach (
                 var (address, cluster) in destination.Addresses.Where(it =>
-                    _claimed.Add((it.Address, destination.Port))
+                    _claimed.Add((Basics.ParseIP(it.Address)?.ToString() ?? it.Address, destination.Port))
                 )
             )
             {
@@ -280,7 +290,17 @@ internal sealed class OutboundListener(
         }
     }
 
-    private List<IPAddress> Claim(IReadOnlyList<string> addresses) =>
+    /// <summary>On an IPv6 node, DNS returns both forms of a virtual IP, whichever form the servers have sent.</summary>
+    private List<IPAddress> ClaimVirtual(IReadOnlyList<string> addresses) =>
+        Claim(
+            addresses.SelectMany<string, string>(it =>
+                context.AgentSettings.IsIPv6Node && VirtualIPForms.Parse(it) is { } forms
+                    ? [forms.IPv4.ToString(), forms.IPv6.ToString()]
+                    : [it]
+            )
+        );
+
+    private List<IPAddress> Claim(IEnumerable<string> addresses) =>
         [
             .. addresses
                 .Select(Basics.ParseIP)

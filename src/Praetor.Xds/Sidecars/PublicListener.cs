@@ -54,7 +54,7 @@ internal sealed class PublicListener(
     private readonly TrustedPeers _peers = TrustedPeers.Read(context, new CallerBundlesQuery(proxy.Identity));
 
     /// <summary>Returns null while an input is missing.</summary>
-    public Listener? At(string host)
+    public Listener? At(InboundHost host)
     {
         var identity = MeshIdentity.Find(context, proxy.Identity);
         var listener = _settings.Text("envoy_public_listener_json") is { Length: > 0 } json
@@ -83,7 +83,7 @@ internal sealed class PublicListener(
     public static bool IsPermissive(ConnectProxyConfig proxy) =>
         proxy is { MutualTlsMode: "permissive", Mode: CentralConfig.Transparent, LocalServicePort: > 0 };
 
-    private Listener? Own(string host, MeshConfig? mesh)
+    private Listener? Own(InboundHost host, MeshConfig? mesh)
     {
         var chain = new FilterChain();
         if (_settings.Number("max_inbound_connections") is > 0 and var count)
@@ -127,7 +127,7 @@ internal sealed class PublicListener(
         var address =
             port == 0 && proxy.Service.SocketPath.Length > 0
                 ? Basics.CreatePipe(proxy.Service.SocketPath)
-                : Basics.CreateAddress(host, port);
+                : host.CreateAddress(port);
         var listener = style.NewListener(context, Name, address, TrafficDirection.Inbound);
         listener.FilterChains.Add(chain);
         listener.ConnectionBalanceConfig = ListenerStyle.BuildBalance(_settings.Text("balance_inbound_connections"));

@@ -35,7 +35,12 @@ internal static class Sidecar
 
         foreach (var upstream in (proxy.Upstreams ?? []).Where(static it => !it.CentrallyConfigured))
         {
-            Add(UpstreamListener.Create(context, upstream, proxy.MeshGateway, style));
+            var listener = UpstreamListener.Create(context, upstream, proxy.MeshGateway, style);
+            Add(listener);
+            if (context.AgentSettings.IsIPv6Node && listener.CopyToIPv6(proxy) is { } copy)
+            {
+                Add(copy);
+            }
         }
 
         if (TelemetrySocket.GetDirectory(settings.Text) is { } directory && registration.Identity != Collector)
@@ -56,7 +61,7 @@ internal static class Sidecar
 
         if (proxy.Mode == CentralConfig.Transparent)
         {
-            resources.KeptListeners.Add(OutboundListener.FormatName(proxy));
+            resources.KeptListeners.AddRange(OutboundListener.ListNames(proxy, context.AgentSettings));
             if (onlyUpstreams is null)
             {
                 new OutboundListener(context, registration, style, resources).Add();

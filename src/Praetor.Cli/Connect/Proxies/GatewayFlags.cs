@@ -84,11 +84,23 @@ public sealed class GatewayFlags(GoFlagSet flags)
 
         var name = choice.GatewayName.Length > 0 ? choice.GatewayName : choice.GatewayKind;
         var id = choice.Id.Length > 0 ? choice.Id : name;
-        var definition = BuildDefinition(context, choice.GatewayKind);
+        var failure = $"Error registering service {GoQuote.Quote(name)}";
+        var lan = LanAddress(context);
+        var definition = BuildDefinition(context, choice.GatewayKind, lan);
+        if (
+            lan.Host.Length == 0
+            && definition["Check"] is { } check
+            && await client.Agent.IsIPv6NodeAsync(cancellationToken).OrFailAsync(failure) == true
+        )
+        {
+            // Other proxies reach the gateway at the node's address, so the check uses that address family.
+            check["TCP"] = lan.Or(HostAndPort.IPv6Loopback).ToString();
+        }
+
         (definition["ID"], definition["Name"]) = (id, name);
         await client
             .Agent.RegisterServiceAsync(Encoding.UTF8.GetBytes(definition.ToJsonString()), cancellationToken)
-            .OrFailAsync($"Error registering service {GoQuote.Quote(name)}");
+            .OrFailAsync(failure);
         return id;
     }
 
@@ -112,9 +124,8 @@ public sealed class GatewayFlags(GoFlagSet flags)
         return null;
     }
 
-    private JsonObject BuildDefinition(CommandContext context, string kind)
+    private JsonObject BuildDefinition(CommandContext context, string kind, HostAndPort lan)
     {
-        var lan = LanAddress(context);
         var wan = _wan.Value.Length > 0 ? ParseAddress(context, _wan.Value, "-wan-address") : null;
         (string Tag, HostAndPort? Address)[] tagged = [("lan", lan), ("wan", wan)];
         return new JsonObject

@@ -11,6 +11,7 @@ namespace Praetor.Cli.Connect.Proxies;
 public sealed record HostAndPort(string Host, int Port)
 {
     public const string Loopback = "127.0.0.1";
+    public const string IPv6Loopback = "::1";
 
     /// <summary>Parses <c>host:port</c>, <c>[IPv6]:port</c> or <c>:port</c>. Returns null for anything else.</summary>
     public static HostAndPort? Parse(string address)

@@ -26,6 +26,23 @@ public sealed class SidecarDefaultsTests
         Assert.Equal("127.0.0.1", sidecar.Proxy?.LocalServiceAddress);
     }
 
+    /// <summary>Bug: the check passed on 127.0.0.1 while no other proxy could connect.</summary>
+    [Theory]
+    [InlineData(false, "", "127.0.0.1:21000")]
+    [InlineData(true, "", "[::1]:21000")]
+    [InlineData(true, "10.9.0.2", "10.9.0.2:21000")]
+    public void Check_dials_the_address_family_on_which_other_proxies_connect(
+        bool isIPv6Node,
+        string address,
+        string expected
+    )
+    {
+        var sidecar = Sidecars.BuildDefinition(Web with { Address = address }, new(), 21000, isIPv6Node);
+
+        Assert.Equal(expected, sidecar.Checks?[0].Tcp);
+        Assert.Equal("127.0.0.1", sidecar.Proxy?.LocalServiceAddress);
+    }
+
     [Fact]
     public void Sidecar_forwards_to_the_socket_of_its_service()
     {
