@@ -71,6 +71,33 @@ for each in nftables/nftables/10.0.0.11 iptables/iptables/10.0.0.12 legacy/iptab
   output 'routable IPv6 address' redirect -proxy-inbound-port 20000
   arrives "$pod:80" far tcp "$ipv6" 80
   echo "ok: $pod, IPv6"
+
+  # The second run has no agent to ask, and keeps redirecting IPv6.
+  start "$pod" -dev -bind "$ipv6"
+  eventually "the agent responds" on "$pod" curl -sf 127.0.0.1:8500/v1/agent/self
+  redirect -proxy-inbound-port 21000 -reject-inbound-ipv6 -exclude-outbound-cidr fd00::2,localhost -consul-dns-ip fd00::2
+  stop "$pod" TERM
+  arrives "$pod:21000" far tcp "$ipv6" 80
+  arrives far:80 "$pod" tcp fd00::2 80
+  arrives far:53 "$pod" udp fd00::99 53
+  arrives "$pod:15001" "$pod" tcp 10.0.0.2 80
+  count 0 Warning redirect -proxy-inbound-port 20000 -exclude-inbound-port 81 -exclude-outbound-cidr 10.0.0.0/8 -consul-dns-port 8601
+  for target in "$ipv6" "$address"; do
+    arrives "$pod:20000" far tcp "$target" 80
+    arrives "$pod:81" far tcp "$target" 81
+  done
+  arrives "$pod:15001" "$pod" tcp fd00::2 80
+  arrives far:80 "$pod" tcp fd00::2 80 1000
+  arrives "$pod:80" "$pod" tcp ::1 80
+  for target in ::1 127.0.0.1; do arrives "$pod:8601" "$pod" udp $target 53; done
+  [ "$firewall" = nftables ] || count 2 '^-A (OUTPUT|PREROUTING)' on "$pod" ip6tables-save -t nat >/dev/null
+
+  start "$pod" -dev
+  eventually "the agent responds" on "$pod" curl -sf 127.0.0.1:8500/v1/agent/self
+  output 'routable IPv6 address' redirect -proxy-inbound-port 20000
+  stop "$pod" TERM
+  arrives far:80 "$pod" tcp fd00::2 80
+  echo "ok: $pod, an IPv6 node"
 done
 
 on far consul connect redirect-traffic -netns "/run/netns/$prefix-other" -proxy-uid 1000 -proxy-inbound-port 20000

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Shows where a connection arrives.
 
-who.py serve NAME PORT...             returns NAME:PORT on each port, by TCP and UDP, and by TCP over IPv6
+who.py serve NAME PORT...             returns NAME:PORT on each port, by TCP and UDP, over IPv4 and IPv6
 who.py tcp|udp ADDRESS PORT [USER]    prints the response that a user gets
 """
 
@@ -24,7 +24,7 @@ if sys.argv[1] != "serve":
 sockets = []
 for port in map(int, sys.argv[3:]):
     sockets += [
-        socket.socket(type=KINDS["udp"]),
+        socket.socket(socket.AF_INET6, KINDS["udp"]),
         socket.create_server(("", port), family=socket.AF_INET6, dualstack_ipv6=True),
     ]
     sockets[-2].bind(("", port))

@@ -13,8 +13,8 @@ namespace Praetor.Cli.Connect.Redirection;
 /// </summary>
 internal sealed class RedirectTrafficCommand : ApiCommand
 {
-    private const string Nftables = "nftables";
-    private const string Iptables = "iptables";
+    // An agent that is busy responds well within this time. A command whose request is dropped still finishes.
+    private static readonly TimeSpan AgentWaitMax = TimeSpan.FromSeconds(5);
 
     private readonly RedirectionFlags _redirection;
     private readonly GoFlag<string> _id;
@@ -52,11 +52,12 @@ internal sealed class RedirectTrafficCommand : ApiCommand
 
     protected override string Description =>
         """
-            Installs firewall rules that redirect all IPv4 TCP traffic of a network
+            Installs firewall rules that redirect all TCP traffic of a network
             namespace through a transparent proxy. Run the command as root on Linux.
 
-            IPv6 traffic is not redirected. If the namespace has a routable IPv6 address,
-            the command prints a warning, unless you pass -reject-inbound-ipv6.
+            IPv6 traffic is redirected only on an IPv6 node, whose agent advertises an
+            IPv6 address. On other nodes, the command prints a warning if the namespace
+            has a routable IPv6 address, unless you pass -reject-inbound-ipv6.
 
                 $ praetor connect redirect-traffic -proxy-id web-sidecar-proxy -proxy-uid 1234
             """;
@@ -68,19 +69,33 @@ internal sealed class RedirectTrafficCommand : ApiCommand
     )
     {
         var plan = _redirection.BuildPlan(hasProxy: _id.Value.Length > 0);
-        if (_firewall.Value is not ("" or Nftables or Iptables))
+        if (_firewall.Value is not ("" or Firewall.Nftables or Firewall.Iptables))
         {
-            return Fail(context, $"-firewall must be {Nftables} or {Iptables}");
+            return Fail(context, $"-firewall must be {Firewall.Nftables} or {Firewall.Iptables}");
         }
 
-        return _id.Value.Length == 0
-            ? await ApplyAsync(context, plan, cancellationToken)
-            : await RequestAsync(
+        if (_id.Value.Length == 0)
+        {
+            return await ApplyAsync(
                 context,
-                "Failed to fetch the proxy's checks",
-                async client =>
-                    await ApplyAsync(context, await WithProxyAsync(plan, client, cancellationToken), cancellationToken)
+                plan,
+                await TryAskForIPv6Async(context, cancellationToken),
+                cancellationToken
             );
+        }
+
+        return await RequestAsync(
+            context,
+            "Failed to fetch the proxy's checks",
+            async client =>
+            {
+                var complete = await WithProxyAsync(plan, client, cancellationToken);
+                var isIPv6Node = await client
+                    .Agent.IsIPv6NodeAsync(cancellationToken)
+                    .OrFailAsync("Failed to fetch the agent's address family");
+                return await ApplyAsync(context, complete, isIPv6Node, cancellationToken);
+            }
+        );
     }
 
     /// <summary>
@@ -135,9 +150,28 @@ internal sealed class RedirectTrafficCommand : ApiCommand
                 .Select(static check => check.ExposedPort)
             : [];
 
+    /// <summary>Without <c>-proxy-id</c>, the command must also work without an agent. It then returns null.</summary>
+    private async Task<bool?> TryAskForIPv6Async(CommandContext context, CancellationToken cancellationToken)
+    {
+        using var timeout = new CancellationTokenSource(AgentWaitMax, context.Clock);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            using var client = Connect(context);
+            return await client.Agent.IsIPv6NodeAsync(ended.Token);
+        }
+        catch (Exception failure)
+            when (failure is ApiException || (failure is OperationCanceledException && timeout.IsCancellationRequested))
+        {
+            // The command warns later if the network namespace has an IPv6 address that its rules leave open.
+            return null;
+        }
+    }
+
     private async Task<int> ApplyAsync(
         CommandContext context,
         RedirectionPlan plan,
+        bool? isIPv6Node,
         CancellationToken cancellationToken
     )
     {
@@ -145,62 +179,23 @@ internal sealed class RedirectTrafficCommand : ApiCommand
         Task<ProgramRun> RunAsync(string[] command, string input) =>
             ProgramRun.RunAsync(context, [.. enter, .. command], input, cancellationToken);
 
-        if (await InstallAsync(plan, RunAsync) is { } fault)
-        {
-            return Fail(context, $"Error setting up traffic redirection rules: {fault}");
-        }
-
+        var handling = await new Firewall(RunAsync, isIPv6Node).InstallAsync(plan, _firewall.Value, cancellationToken);
         if (
-            !plan.RejectsInboundIPv6
+            handling == IPv6Handling.Ignore
             && File.Exists(IPv6Exposure.AddressFile)
             && IPv6Exposure.BuildWarning(await RunAsync(["cat", IPv6Exposure.AddressFile], "")) is { } warning
         )
         {
             context.Error.WriteLine(warning);
+            if (isIPv6Node is null)
+            {
+                context.Error.WriteLine(
+                    "The agent did not say whether this is an IPv6 node. If it is, check -http-addr and run the command again."
+                );
+            }
         }
 
         context.Output.WriteLine("Successfully applied traffic redirection rules");
         return ExitCodes.Success;
-    }
-
-    /// <returns>The error of the firewall's program; null after a success.</returns>
-    private async Task<string?> InstallAsync(RedirectionPlan plan, Func<string[], string, Task<ProgramRun>> run)
-    {
-        if (_firewall.Value == Iptables)
-        {
-            return await InstallWithIptablesAsync(plan, run);
-        }
-
-        var tables = await run(["nft", "list", "tables"], "");
-        if (tables.Fault is null || _firewall.Value == Nftables)
-        {
-            return tables.Fault
-                ?? (await run(["nft", "-f", "-"], FirewallScripts.ForNftables(plan, tables.Output))).Fault;
-        }
-
-        return await InstallWithIptablesAsync(plan, run) is { } fault ? $"{fault}\n{tables.Fault}" : null;
-    }
-
-    private static async Task<string?> InstallWithIptablesAsync(
-        RedirectionPlan plan,
-        Func<string[], string, Task<ProgramRun>> run
-    )
-    {
-        async Task<string?> RestoreAsync(string program, string script) =>
-            (await run([program, "--wait", "--noflush"], script)).Fault;
-
-        var ipv4 = await run(["iptables-save", "-t", "nat"], "");
-        var fault =
-            ipv4.Fault ?? await RestoreAsync("iptables-restore", FirewallScripts.ForIptables(plan, ipv4.Output));
-        if (fault is not null)
-        {
-            return fault;
-        }
-
-        // A host without ip6tables has no earlier rules to remove, so the fault matters only if there are rules to add.
-        var ipv6 = await run(["ip6tables-save"], "");
-        return FirewallScripts.ForIp6tables(plan, ipv6.Output) is { } rules
-            ? ipv6.Fault ?? await RestoreAsync("ip6tables-restore", rules)
-            : null;
     }
 }

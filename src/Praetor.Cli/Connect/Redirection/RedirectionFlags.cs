@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using System.Net;
 using System.Text.RegularExpressions;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
@@ -44,7 +45,8 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     );
     private readonly GoFlag<IReadOnlyList<string>> _networks = flags.AddList(
         "exclude-outbound-cidr",
-        "Outbound traffic to this IPv4 `network` or host name bypasses the proxy. May be repeated."
+        "Outbound traffic to this `network` or host name bypasses the proxy. An IPv6 network needs an IPv6 node. "
+            + "May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _users = flags.AddList(
         "exclude-uid",
@@ -53,18 +55,19 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     private readonly GoFlag<string> _dnsAddress = flags.AddString(
         "consul-dns-ip",
         "",
-        "Sends DNS queries to this IPv4 address."
+        "Sends DNS queries of the same address family to this address. An IPv6 address needs an IPv6 node."
     );
     private readonly GoFlag<long> _dnsPort = flags.AddInteger(
         "consul-dns-port",
         0,
-        "Redirects only the DNS queries that are addressed to -consul-dns-ip (by default 127.0.0.1), and "
-            + "sends them to this port."
+        "Redirects only the DNS queries that are addressed to -consul-dns-ip (by default the loopback address), "
+            + "and sends them to this port."
     );
     private readonly GoFlag<bool> _rejectsIPv6 = flags.AddBool(
         "reject-inbound-ipv6",
         false,
-        "Rejects inbound TCP connections over IPv6, which would bypass the proxy. Excluded inbound ports stay open."
+        "Rejects inbound TCP connections over IPv6, which would bypass the proxy. Excluded inbound ports stay open. "
+            + "The flag has no effect on an IPv6 node."
     );
 
     /// <summary>Builds the plan from the flags alone.</summary>
@@ -88,11 +91,14 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
             [
                 .. _networks
                     .Value.SelectMany(static it => it.Split(',', StringSplitOptions.TrimEntries))
-                    .Select(it => Checked(_networks, NormalizeNetwork(it), Network())),
+                    .Select(it => ReadIPv6Network(it) ?? Checked(_networks, NormalizeNetwork(it), Network())),
             ],
-            AgentDnsAddress = _dnsAddress.Value.Length > 0 ? Checked(_dnsAddress, _dnsAddress.Value, Address()) : null,
+            AgentDnsAddress =
+                _dnsAddress.Value.Length > 0
+                    ? ReadIPv6Address(_dnsAddress.Value) ?? Checked(_dnsAddress, _dnsAddress.Value, Address())
+                    : null,
             AgentDnsPort = ReadPort(_dnsPort),
-            RejectsInboundIPv6 = _rejectsIPv6.Value,
+            IPv6 = _rejectsIPv6.Value ? IPv6Handling.RejectInbound : IPv6Handling.Ignore,
         };
     }
 
@@ -135,6 +141,18 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
                 )
                 .Select(it => Checked(flag, it, Ports())),
         ];
+
+    /// <summary>Returns the canonical text of an IPv6 CIDR range or address, or null for any other text.</summary>
+    private static string? ReadIPv6Network(string text) =>
+        IPText.TryParseNetwork(text, out var network) && IsIPv6(network.BaseAddress)
+            ? network.ToString()
+            : ReadIPv6Address(text);
+
+    private static string? ReadIPv6Address(string text) =>
+        IPText.TryParse(text, out var address) && IsIPv6(address) ? address.ToString() : null;
+
+    /// <summary>The kernel sends IPv4 packets to an IPv4-mapped address, so an IPv6 rule for it would never match.</summary>
+    private static bool IsIPv6(IPAddress address) => !address.Unmap().IsIPv4();
 
     /// <summary>
     /// Rewrites <c>10/8</c> and <c>10.0.0.0/255.0.0.0</c>, which only iptables understands, as <c>10.0.0.0/8</c>.

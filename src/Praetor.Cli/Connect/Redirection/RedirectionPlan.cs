@@ -1,12 +1,13 @@
+using Praetor.Foundation.Network;
+
 namespace Praetor.Cli.Connect.Redirection;
 
 /// <summary>
-/// Describes which IPv4 traffic of a network namespace goes to a transparent proxy. All strings must be validated,
+/// Describes which traffic of a network namespace goes to a transparent proxy. All strings must be validated,
 /// because they become part of a script.
 /// </summary>
 internal sealed record RedirectionPlan
 {
-    private const string Loopback = "127.0.0.1";
     private const string DnsPort = "53";
 
     public required int InboundPort { get; init; }
@@ -25,7 +26,7 @@ internal sealed record RedirectionPlan
     /// <inheritdoc cref="ExcludedInboundPorts"/>
     public required IReadOnlyList<string> ExcludedOutboundPorts { get; init; }
 
-    /// <summary>Host names, IP addresses or CIDR ranges.</summary>
+    /// <summary>IP addresses or CIDR ranges of both families. A host name stands for its IPv4 addresses.</summary>
     public required IReadOnlyList<string> ExcludedNetworks { get; init; }
 
     /// <summary>The address of the agent's DNS; null if none was given.</summary>
@@ -34,8 +35,7 @@ internal sealed record RedirectionPlan
     /// <summary>The port of the agent's DNS; 0 if none was given.</summary>
     public required int AgentDnsPort { get; init; }
 
-    /// <summary>Whether inbound TCP connections over IPv6 are rejected, except on the excluded ports.</summary>
-    public required bool RejectsInboundIPv6 { get; init; }
+    public required IPv6Handling IPv6 { get; init; }
 
     /// <summary>The rules for new inbound connections. The first match wins.</summary>
     public IEnumerable<NatRule> Inbound() => [.. InboundExclusions(), new() { LocalPort = InboundPort }];
@@ -45,36 +45,61 @@ internal sealed record RedirectionPlan
         ExcludedInboundPorts.Select(static port => new NatRule { Port = port });
 
     /// <summary>
-    /// The rules for new outbound connections. The DNS rules come first, so they also apply to the proxy's user.
+    /// The rules for new outbound connections of one address family. The DNS rules come first, so they also apply to
+    /// the proxy's user.
     /// </summary>
-    public IEnumerable<NatRule> Outbound() =>
+    public IEnumerable<NatRule> Outbound(IPFamily family) =>
         [
-            .. Dns(),
+            .. DnsRule(family) is { } dns ? (NatRule[])[dns with { Protocol = "udp" }, dns] : [],
             .. ExcludedUsers.Select(static user => new NatRule { User = user }),
             .. ExcludedOutboundPorts.Select(static port => new NatRule { Port = port }),
-            .. ExcludedNetworks.Append(Loopback).Select(static network => new NatRule { Network = network }),
+            .. ExcludedNetworks
+                .Where(family.Includes)
+                .Append(family.Loopback)
+                .Select(static network => new NatRule { Network = network }),
             new() { LocalPort = OutboundPort },
         ];
 
-    private NatRule[] Dns() => DnsRule() is { } rule ? [rule with { Protocol = "udp" }, rule] : [];
+    /// <summary>Returns an IPv6 address or network from the flags, or null if they have none.</summary>
+    public string? FindIPv6Value() =>
+        ExcludedNetworks.Append(AgentDnsAddress ?? "").FirstOrDefault(IPFamily.IPv6.Includes);
 
-    private NatRule? DnsRule()
+    private NatRule? DnsRule(IPFamily family)
     {
+        // NAT cannot change the address family of a query.
+        if (AgentDnsAddress is not null && !family.Includes(AgentDnsAddress))
+        {
+            return null;
+        }
+
         // With a port, only queries to the agent's address are redirected. The agent itself may need to query other
         // name servers.
         if (AgentDnsPort > 0)
         {
-            var address = AgentDnsAddress ?? Loopback;
+            var address = AgentDnsAddress ?? family.Loopback;
             return new NatRule
             {
                 Network = address,
                 Port = DnsPort,
-                Target = $"{address}:{AgentDnsPort}",
+                Target = HostPort.Join(address, AgentDnsPort),
             };
         }
 
         return AgentDnsAddress is null ? null : new NatRule { Port = DnsPort, Target = AgentDnsAddress };
     }
+}
+
+/// <summary>What the firewall does with TCP connections over IPv6.</summary>
+internal enum IPv6Handling
+{
+    /// <summary>The connections bypass the proxy.</summary>
+    Ignore,
+
+    /// <summary>Inbound connections are rejected, except on the excluded ports.</summary>
+    RejectInbound,
+
+    /// <summary>The connections are redirected like those over IPv4. This applies on an IPv6 node.</summary>
+    Redirect,
 }
 
 /// <summary>

@@ -82,8 +82,11 @@ public sealed class RedirectTrafficTests
     [InlineData("-exclude-uid=1; flush ruleset", "invalid value")]
     [InlineData("-exclude-inbound-port=1\n", "invalid value")]
     [InlineData("-exclude-outbound-port=1 -j ACCEPT", "invalid value")]
-    [InlineData("-exclude-outbound-cidr=::/0", "invalid value")]
+    [InlineData("-exclude-outbound-cidr=::/0 accept", "invalid value")]
     [InlineData("-exclude-outbound-cidr=10.0.0.0/255.0.255.0", "invalid value")]
+    [InlineData("-exclude-outbound-cidr=::ffff:10.0.0.1", "invalid value")]
+    [InlineData("-exclude-outbound-cidr=fe80::1%a;b", "invalid value")]
+    [InlineData("-consul-dns-ip=fd00::/64", "invalid value")]
     [InlineData("-consul-dns-ip=example.com", "invalid value")]
     [InlineData("-firewall=pf", "-firewall must be")]
     public async Task Invalid_value_is_rejected_before_the_firewall_is_changed(string flag, string expected)
