@@ -158,7 +158,9 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                         Nodes =
                         [
                             .. from instance in reply.Nodes ?? []
-                            select NamedPorts.ShowDefault(agent.ChooseTranslation(reply.Datacenter).Translate(instance)),
+                            select NamedPorts.ShowDefault(
+                                agent.ChooseTranslation(reply.Datacenter).Translate(instance)
+                            ),
                         ],
                     }
                 )

@@ -24,7 +24,11 @@ internal sealed record BindAddress(string Name, string Host, int Port)
         var settings = new FreeSettings(service.Proxy.Config, context);
         List<BindAddress> all = IsSet("no_default_bind")
             ? []
-            : [.. ListDefaultHosts(context, service).Select(it => new BindAddress("default", it, service.EffectivePort))];
+            :
+            [
+                .. ListDefaultHosts(context, service)
+                    .Select(it => new BindAddress("default", it, service.EffectivePort)),
+            ];
         if (IsSet("bind_tagged_addresses") && service.TaggedAddresses is { } tagged)
         {
             // Skip the virtual IPs of a terminating gateway's services, because no host can bind them.

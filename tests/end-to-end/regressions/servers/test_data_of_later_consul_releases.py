@@ -10,6 +10,7 @@ import pytest
 
 from harness.agents import AgentProcess
 from harness.files import REPOSITORY, make_directory
+from harness.hosts import run_ip
 from harness.waiting import wait_for_value, wait_until
 
 RECORDINGS = REPOSITORY / "tests/recordings/data-directories"
@@ -19,6 +20,7 @@ ARCHIVES = {
     "1.22-default-single": True,
     "1.22-boltdb-three": False,
     "1.22-default-session-checks": False,
+    "1.22-default-ipv6": True,
 }
 TOKEN = "00000000-0000-4000-8000-000000000001"
 CLIENT = "n9"
@@ -76,6 +78,8 @@ def test_client_agent_loads_its_files(archive):
 
 
 def extract(archive):
+    if archive.endswith("-ipv6"):
+        run_ip("address add fd00::1/128 dev lo nodad")
     directory = make_directory()
     subprocess.run(["tar", "-xJf", RECORDINGS / f"{archive}.tar.xz", "-C", directory], check=True)
     return Path(directory)
