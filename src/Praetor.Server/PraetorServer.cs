@@ -227,8 +227,12 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// </summary>
     public void EndWaits() => _leaving.Cancel();
 
-    /// <summary>Frees the history of the change stream under memory pressure. From any thread.</summary>
-    public void DropCaches() => _core.ChangeStreamHistory.DropHistory();
+    /// <summary>Frees the histories of the change stream and the traffic under memory pressure. From any thread.</summary>
+    public void DropCaches()
+    {
+        _core.ChangeStreamHistory.DropHistory();
+        _features.ProxyReports.DropHistory();
+    }
 
     public async ValueTask DisposeAsync()
     {

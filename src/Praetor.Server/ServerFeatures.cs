@@ -73,7 +73,7 @@ internal sealed class ServerFeatures
         RaftPeersLoop = RaftPeersFeature.AddTo(core, _autopilot, progress, versions);
         Gateways = FederationFeature.AddTo(core);
         GatewaysFeature.AddTo(core);
-        var proxies = MeshFeature.AddTo(core);
+        ProxyReports = MeshFeature.AddTo(core);
         PreparedQueriesFeature.AddTo(core);
         (_peerStreams, PeerAcceptor) = PeerStreamsFeature.AddTo(core);
         PeeringsFeature.AddTo(core, _peerStreams.Statuses);
@@ -83,7 +83,7 @@ internal sealed class ServerFeatures
         AgentCommandsFeature.AddTo(core, journal);
         AutoConfigError = AutoConfigFeature.AddTo(core, _ca.Leaves, tokens);
         MachinesFeature.AddTo(core, tokens);
-        DiagnosisFeature.AddTo(core, proxies, backups);
+        DiagnosisFeature.AddTo(core, ProxyReports, backups);
         Subscriptions = SubscriptionsFeature.AddTo(core);
         ChangeStreamFeature.AddTo(core);
         Dataplanes = DataplanesFeature.AddTo(core);
@@ -94,6 +94,8 @@ internal sealed class ServerFeatures
     public RaftPeersLoop RaftPeersLoop { get; }
 
     public GatewayLocator Gateways { get; }
+
+    public ProxyReportHandlers ProxyReports { get; }
 
     public StreamAcceptor PeerAcceptor { get; }
 

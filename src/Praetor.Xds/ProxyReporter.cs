@@ -15,10 +15,6 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
     // Only the first notes are reported, which explain rejections and waits. The agent's own proxy list has all notes.
     private const int NotesMax = 3;
 
-    // The total rate for all agents. Traffic changes constantly, so each agent reports it less often in a large
-    // datacenter.
-    private const double TrafficReportsPerSecond = 200;
-
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseWithoutProxies = TimeSpan.FromSeconds(10);
 
@@ -52,7 +48,7 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
         || !ContentEquality.Lists(
             sent.Proxies,
             proxies,
-            sent.Age.TotalSeconds >= agents / TrafficReportsPerSecond
+            sent.Age.TotalSeconds >= agents / ProxyReport.TrafficReportsPerSecond
                 ? static (one, other) => one.SameContent(other)
                 : static (one, other) => one.WithoutTraffic().SameContent(other.WithoutTraffic())
         );

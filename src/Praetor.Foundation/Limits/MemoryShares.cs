@@ -89,6 +89,9 @@ public static class MemoryShares
         /// <summary>The gossip messages that are still arriving in one direction. One can have 20 MiB.</summary>
         public static readonly MemoryShare GossipStreams = new(12.5);
 
+        /// <summary>The leader's history of the calls between services.</summary>
+        public static readonly MemoryShare TrafficHistory = new(4);
+
         /// <summary>One message of a subscription.</summary>
         public static readonly MemoryShare EventBatch = new(4);
 

@@ -45,6 +45,10 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             {
                 ConsulPaths = static _ => ["/v1/connect/intentions/", "/v1/discovery-chain/", "/v1/health/service/"],
             },
+            new Route("/v1/praetor/mesh/traffic", ["GET"], ServiceTrafficAsync)
+            {
+                ConsulPaths = static _ => ["/v1/connect/intentions/", "/v1/discovery-chain/", "/v1/health/service/"],
+            },
         ];
 
     private async ValueTask ExplainAsync(ApiExchange exchange)
@@ -90,6 +94,35 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
                 ? exchange.RespondWithJsonListAsync(reply.Proxies ?? [])
                 : exchange.RespondWithErrorAsync(error)
         );
+    }
+
+    private async ValueTask ServiceTrafficAsync(ApiExchange exchange)
+    {
+        var request = new ServiceTrafficRequest
+        {
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Service = exchange.Query.Get("service"),
+            Source = exchange.Query.Get("source"),
+            Subset = exchange.Query.Get("subset"),
+        };
+        if (request.Service.Length is 0 or > NameLengthMax)
+        {
+            await exchange.RespondBadRequestAsync("The parameter service must name a service");
+        }
+        else if (request.Datacenter != agent.Datacenter || !agent.Agent.Pools.HasConsulServer)
+        {
+            var result = await agent.Server.CallAsync(TopologyMethods.ServiceTraffic, request, exchange.Aborted);
+            await (
+                result.TryGet(out var traffic, out var error)
+                    ? exchange.RespondWithJsonAsync(traffic)
+                    : exchange.RespondWithErrorAsync(error)
+            );
+        }
+        else if (await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Read, request.Service))
+        {
+            await exchange.RespondWithJsonAsync(new ServiceTraffic { HasConsulServer = true });
+        }
     }
 
     private async ValueTask TopologyAsync(ApiExchange exchange)

@@ -95,4 +95,10 @@ public static class TopologyMethods
         DCSpecificRequest,
         CallTotalsReply
     >("Praetor.ListCallTotals", MethodTraits.Read);
+
+    /// <summary>The leader's history of the calls to one service. Consul lacks this method.</summary>
+    public static readonly RpcMethod<ServiceTrafficRequest, ServiceTraffic> ServiceTraffic = Family.Add<
+        ServiceTrafficRequest,
+        ServiceTraffic
+    >("Praetor.ServiceTraffic", MethodTraits.Read);
 }

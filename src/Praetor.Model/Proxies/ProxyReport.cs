@@ -14,6 +14,12 @@ public sealed partial record ProxyReport : WriteRequest, IServerRequest
     public const int SizeMax = 2 * 1024 * 1024;
 
     /// <summary>
+    /// The total rate for all agents. Traffic changes constantly, so each agent reports it less often in a large
+    /// datacenter.
+    /// </summary>
+    public const double TrafficReportsPerSecond = 200;
+
+    /// <summary>
     /// How often an unchanged report is sent again, for a new leader. 5,000 agents make 170 calls per second.
     /// </summary>
     public static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(30);

@@ -1,7 +1,9 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Server.Diagnosis;
+using Praetor.Server.Mesh.History;
 
 namespace Praetor.Server.Mesh;
 
@@ -14,7 +16,7 @@ namespace Praetor.Server.Mesh;
 /// Prometheus would read both as a burst of calls. These counters therefore start at zero, and grow only by the
 /// difference between two reports of the same counter.
 /// </remarks>
-internal sealed class CallTotals(TimeProvider time)
+internal sealed class CallTotals(long memoryBytes, TimeProvider time)
 {
     // A row is one end of a pair of services, and takes about 500 bytes. The calls of further pairs are not counted.
     private const int RowsMax = 50_000;
@@ -40,6 +42,9 @@ internal sealed class CallTotals(TimeProvider time)
     private readonly Dictionary<string, int> _rowsOfService = new(StringComparer.Ordinal);
     private TimeSpan _sweptAt;
 
+    /// <summary>Gets the same differences between reports as the counters.</summary>
+    public TrafficHistory History { get; } = new(memoryBytes, time);
+
     public IEnumerable<ProxyStatus> Proxies => _reports.All().SelectMany(static it => it.Items);
 
     /// <summary>Replaces an agent's report, and adds the calls since. Returns false if there is no room.</summary>
@@ -53,16 +58,26 @@ internal sealed class CallTotals(TimeProvider time)
             return false;
         }
 
-        var later = Index(proxies);
         var now = time.GetElapsedTime(_began);
+        var changes = (
+            from it in Index(proxies)
+            let baseline = earlier.GetValueOrDefault(it.Key) ?? (IsNew(it.Value, now) ? Reading.Zero : it.Value)
+            select (Counter: it.Key, Baseline: baseline, Reading: it.Value)
+        ).ToList();
         lock (_gate)
         {
             SweepLocked(now);
-            foreach (var (counter, reading) in later)
+            foreach (var (counter, baseline, reading) in changes)
             {
-                var baseline = earlier.GetValueOrDefault(counter) ?? (IsNew(reading, now) ? Reading.Zero : reading);
                 FindRowLocked(counter.Row)?.Add(counter.Outcome, (baseline, reading), now);
             }
+        }
+
+        // A mesh gateway passes on calls that their source has counted already.
+        foreach (var (counter, baseline, reading) in changes.Where(static it => !it.Reading.IsOfMeshGateway))
+        {
+            var sentAt = (reading.Count.SinceMilliseconds + reading.AgeMilliseconds) / 1000;
+            History.Add(new CounterGrowth(counter.Row.Ends, (baseline.Count, reading.Count), sentAt));
         }
 
         return true;
@@ -93,7 +108,10 @@ internal sealed class CallTotals(TimeProvider time)
             from count in proxy.Traffic ?? []
             let row = new RowKey(TrafficSums.GetEnds(proxy, count), count.IsInbound)
             let sentAt = proxy.ReportedAt.ToDateTimeOffset().ToUnixTimeMilliseconds()
-            group new Reading(count, sentAt - (double)count.SinceMilliseconds) by new CounterKey(
+            group new Reading(count, sentAt - (double)count.SinceMilliseconds)
+            {
+                IsOfMeshGateway = proxy.Kind == ServiceKinds.MeshGateway,
+            } by new CounterKey(
                 (proxy.Node, proxy.ID, count.SinceMilliseconds),
                 row,
                 count.Subset,
@@ -161,6 +179,8 @@ internal sealed class CallTotals(TimeProvider time)
     private sealed record Reading(CallCount Count, double AgeMilliseconds)
     {
         public static Reading Zero { get; } = new(CallCount.Empty, 0);
+
+        public bool IsOfMeshGateway { get; init; }
     }
 
     private sealed class Row

@@ -8,7 +8,13 @@ internal static class MeshFeature
     {
         new DiscoveryChainHandlers(core.Queries, core.Settings).AddTo(core.Methods);
         new TopologyHandlers(core.Queries, core.Proposals, core.Settings).AddTo(core.Methods);
-        var reports = new ProxyReportHandlers(core.Seams.Lan, core.Store, core.Raft, core.Time);
+        var reports = new ProxyReportHandlers(
+            core.Seams.Lan,
+            core.Store,
+            core.Raft,
+            core.Settings.MemoryBytes,
+            core.Time
+        );
         reports.AddTo(core.Methods, core.LeaderTasks);
         return reports;
     }

@@ -17,12 +17,21 @@ namespace Praetor.Server.Mesh;
 /// Collects the states and the traffic of proxies on the leader, because client agents have no port on which they could
 /// be asked.
 /// </summary>
-internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, RaftNode raft, TimeProvider time)
+internal sealed class ProxyReportHandlers(
+    GossipPool lan,
+    StateStore store,
+    RaftNode raft,
+    long memoryBytes,
+    TimeProvider time
+)
 {
+    // A proxy reports every 5 seconds, and its agent looks for changes every 2 seconds. One second is for the network.
+    private const double ReportDelaySeconds = 8;
+
     private readonly AgentReports<ProxyStatus> _reports = NewReports(time);
 
     // A separate store, so that traffic reports cannot crowd out the proxies' states.
-    private volatile CallTotals _traffic = new(time);
+    private volatile CallTotals _traffic = new(memoryBytes, time);
 
     public void AddTo(MethodTable table, LeaderTasks tasks)
     {
@@ -47,7 +56,15 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
             ServedBy.Leader,
             (_, caller, _) => ValueTask.FromResult(RpcResult.Success(_traffic.List(caller.Permissions)))
         );
+        table.Add(
+            TopologyMethods.ServiceTraffic,
+            ServedBy.Leader,
+            (request, caller, _) => ValueTask.FromResult(ReadHistory(request, caller.Permissions))
+        );
     }
+
+    /// <summary>Frees the history of the traffic under memory pressure. From any thread.</summary>
+    public void DropHistory() => _traffic.History.Drop();
 
     public IEnumerable<ProxyStatus> ProxiesFor(Authorizer permissions) =>
         from report in _reports.All()
@@ -68,14 +85,14 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
     /// </summary>
     private async Task ResetTotalsAsync(CancellationToken term)
     {
-        _traffic = new(time);
+        _traffic = new(memoryBytes, time);
         try
         {
             await Task.Delay(Timeout.InfiniteTimeSpan, time, term);
         }
         finally
         {
-            _traffic = new(time);
+            _traffic = new(memoryBytes, time);
         }
     }
 
@@ -133,6 +150,32 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
                     .Where(it => request.ServiceName.Length == 0 || it.Service == request.ServiceName),
             ],
         };
+
+    private RpcResult<ServiceTraffic> ReadHistory(ServiceTrafficRequest request, Authorizer permissions)
+    {
+        var denial =
+            permissions.Require(AclResource.Service, AclAccess.Read, request.Service)
+            ?? permissions.Require(AclResource.Intention, AclAccess.Read, request.Service);
+        if (denial is not null)
+        {
+            return denial;
+        }
+
+        var postponed = Math.Min(
+            lan.View.Members.Length / ProxyReport.TrafficReportsPerSecond,
+            ProxyReport.RepeatInterval.TotalSeconds
+        );
+        var programs =
+            from report in _reports.All()
+            from proxy in report.Items
+            where proxy.Service == request.Service && proxy.Build.Length > 0
+            where permissions.CanReadProxy(proxy, report.Agent)
+            select proxy.Build.Split(' ')[0];
+        return _traffic.History.Read(request, permissions, TimeSpan.FromSeconds(ReportDelaySeconds + postponed)) with
+        {
+            ProxyPrograms = [.. programs.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
+        };
+    }
 
     /// <summary>Lists only the calls that were routed from one service to another.</summary>
     private RpcResult<ReportedTraffic> ListTraffic(Authorizer permissions) =>

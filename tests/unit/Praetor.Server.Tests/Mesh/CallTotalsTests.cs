@@ -15,7 +15,7 @@ public sealed class CallTotalsTests
     public CallTotalsTests()
     {
         _clock.Advance(TimeSpan.FromDays(1));
-        _totals = new CallTotals(_clock);
+        _totals = new CallTotals(memoryBytes: 1L << 30, _clock);
         _clock.Advance(TimeSpan.FromSeconds(10));
     }
 

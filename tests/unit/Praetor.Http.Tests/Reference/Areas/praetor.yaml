@@ -210,6 +210,24 @@ operations:
     responses:
       200: MeshTopology; The topology.
 
+  - id: getServiceTraffic
+    call: GET /v1/praetor/mesh/traffic
+    summary: Read the traffic of a service
+    description: >-
+      Returns the rates and the latency of the calls to one service during the last hour, as the built-in proxies have
+      reported them to the leader. An interval without reports has no sample.
+    permission: >-
+      `service:read` and `intention:read` on the service. The response omits the calls of the downstream services that
+      the token may not read.
+    uses: [dc]
+    example: /v1/praetor/mesh/traffic?service=db
+    parameters:
+      service: required string; The name of the destination service.
+      source: string; Selects the calls of one downstream service.
+      subset: string; Selects the calls to one subset of the service.
+    responses:
+      200: ServiceTraffic; The history of the calls.
+
   - id: getCatalogSummary
     call: GET /v1/praetor/summary
     summary: Summarize and search the catalog
