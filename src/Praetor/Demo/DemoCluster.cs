@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Praetor.Commands;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -29,6 +30,7 @@ internal sealed class DemoCluster : IDisposable
     private static readonly TimeSpan ElectionPollInterval = TimeSpan.FromMilliseconds(5);
 
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("praetor-demo-");
+    private readonly string _gossipKey = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
 
     // Guards _running, which holds the child processes by name.
     private readonly Lock _gate = new();
@@ -182,7 +184,7 @@ internal sealed class DemoCluster : IDisposable
                 ", ",
                 Servers.Where(it => it.Name != name).Select(static it => $"\"127.0.0.1:{it.Port + 1}\"")
             )}]
-            retry_interval = "300ms"
+            retry_interval = "300ms", encrypt = "{_gossipKey}"
             {settings}
             """;
         if (!File.Exists(path + ".hcl"))

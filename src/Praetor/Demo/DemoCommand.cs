@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.RestClient;
 
 namespace Praetor.Demo;
 
@@ -38,11 +39,13 @@ internal sealed class DemoCommand : Command
             await RunAsync(context, stopping.Token);
         }
         catch (Exception ended)
-            when (ended is OperationCanceledException or CommandException && stopping.Token.IsCancellationRequested)
+            when (ended is OperationCanceledException or CommandException or ApiException
+                && stopping.Token.IsCancellationRequested
+            )
         {
             // Ctrl-C also reaches the child processes, so a child that has exited first is not an error.
         }
-        catch (IOException failure)
+        catch (Exception failure) when (failure is IOException or ApiException)
         {
             throw new CommandException($"The demo cannot run: {failure.Message}");
         }
@@ -55,7 +58,8 @@ internal sealed class DemoCommand : Command
         context.Output.WriteLine("Starting three servers, a client agent and the shop...");
         context.Output.Flush();
         using var cluster = new DemoCluster();
-        using var shop = new Shop(context.Clock);
+        var settings = new ShopSettings(cluster.Client, context.Clock);
+        using var shop = new Shop(settings, context.Clock);
         using var relay = new AgentRelay();
         var panel = new DemoPanel(cluster, shop, relay, context.Clock);
         using var web = new LoopbackServer(
@@ -64,6 +68,7 @@ internal sealed class DemoCommand : Command
         );
         await web.StartAsync(stopping);
         await PrintProgressAsync(context, cluster, cluster.StartAsync(stopping));
+        await settings.WriteDefaultsAsync(stopping);
         context.Output.WriteLine(
             $"""
 
@@ -74,10 +79,49 @@ internal sealed class DemoCommand : Command
             """
         );
         context.Output.Flush();
-        using var visits = new PeriodicTimer(Shop.VisitInterval, context.Clock);
-        while (await visits.WaitForNextTickAsync(stopping))
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        Task[] loops =
+        [
+            SendVisitorsAsync(cluster, shop, context.Clock, over.Token),
+            settings.WatchAsync(over.Token),
+            .. from instance in ShopInstance.All
+            where instance.Service == "payments"
+            select new Settlement(instance, shop, cluster.Client, context.Clock).RunAsync(over.Token),
+        ];
+
+        // A loop ends only with an exception. The exceptions of the loops that are cancelled here add nothing.
+        var first = await Task.WhenAny(loops);
+        over.Cancel();
+        await Task.WhenAny(Task.WhenAll(loops));
+        await first;
+    }
+
+    /// <summary>Visits overlap, so that a slow service does not lower their rate. Each visit has a timeout.</summary>
+    private static async Task SendVisitorsAsync(
+        DemoCluster cluster,
+        Shop shop,
+        TimeProvider time,
+        CancellationToken stopping
+    )
+    {
+        List<Task> visits = [];
+        using var timer = new PeriodicTimer(Shop.VisitInterval, time);
+        try
         {
-            await (cluster.Fault() is { } fault ? throw new CommandException(fault) : shop.VisitAsync(stopping));
+            while (await timer.WaitForNextTickAsync(stopping))
+            {
+                if (cluster.Fault() is { } fault)
+                {
+                    throw new CommandException(fault);
+                }
+
+                visits.RemoveAll(static it => it.IsCompletedSuccessfully);
+                visits.Add(shop.VisitAsync(stopping));
+            }
+        }
+        finally
+        {
+            await Task.WhenAll(visits);
         }
     }
 

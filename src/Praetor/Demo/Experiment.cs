@@ -9,11 +9,15 @@ namespace Praetor.Demo;
 /// <param name="time">The measurement starts when the object is created.</param>
 internal sealed class Experiment(string action, TimeProvider time)
 {
+    // The sidecar alternates between two healthy instances, so such a run shows that only one instance is left.
+    private const int FailoverCalls = 4;
+
     private readonly long _began = time.GetTimestamp();
 
     // Guards the results.
     private readonly Lock _gate = new();
     private TimeSpan? _effectAfter;
+    private (TimeSpan Start, int Calls) _runOfSurvivor;
     private long _calls;
     private long _failed;
     private long _catalogCalls;
@@ -37,6 +41,11 @@ internal sealed class Experiment(string action, TimeProvider time)
 
         lock (_gate)
         {
+            if (action == "payments/break" && call.Service == "payments")
+            {
+                ObserveFailoverLocked(call);
+            }
+
             _calls++;
             _failed += call.Status == 200 ? 0 : 1;
             _catalogCalls += call.Service == "catalog" ? 1 : 0;
@@ -60,15 +69,29 @@ internal sealed class Experiment(string action, TimeProvider time)
         }
     }
 
-    /// <summary>A broken instance responds with 500. The sidecar sends 503 once it has no instance left.</summary>
+    /// <summary>The failover has happened at the first of several calls in a row that the other instance serves.</summary>
+    private void ObserveFailoverLocked(ShopCall call)
+    {
+        if (call.Status != 200 || call.Outcome == ShopInstance.Breakable)
+        {
+            _runOfSurvivor = default;
+        }
+        else if (_runOfSurvivor.Calls == 0)
+        {
+            _runOfSurvivor = (time.GetElapsedTime(_began), 1);
+        }
+        else if (++_runOfSurvivor.Calls == FailoverCalls)
+        {
+            _effectAfter ??= _runOfSurvivor.Start;
+        }
+    }
+
     private bool ShowsEffect(ShopCall call) =>
-        (action, call.Service, call.Status)
-            is
-                ("payments/break", "payments", 503)
-                or
-                ("payments/repair", "payments", 200)
-                or
-                ("checkout/deny", "checkout", 403)
-                or
-                ("checkout/allow", "checkout", 200 or 502);
+        action switch
+        {
+            "payments/repair" => call.Outcome == ShopInstance.Breakable,
+            "checkout/deny" => call is { Service: "checkout", Status: 403 },
+            "checkout/allow" => call is { Service: "checkout", Status: 200 or 502 },
+            _ => false,
+        };
 }

@@ -23,16 +23,18 @@ internal sealed class Shop : IDisposable
     private const int CallsMax = 2400;
 
     private readonly ConcurrentQueue<ShopCall> _calls = new();
+    private readonly ShopSettings _settings;
     private readonly TimeProvider _time;
     private readonly HttpClient _http;
 
-    public Shop(TimeProvider time)
+    public Shop(ShopSettings settings, TimeProvider time)
     {
+        _settings = settings;
         var handler = OutgoingHttp.CreateDirectTransport();
         (_time, _http) = (time, new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5) });
     }
 
-    /// <summary>Whether <c>payments</c> fails its requests and its health check.</summary>
+    /// <summary>Whether <see cref="ShopInstance.Breakable"/> fails its requests and its health check.</summary>
     public bool IsBroken { get; set; }
 
     /// <summary>Observes every call to measure the effect of the most recently pressed button.</summary>
@@ -41,6 +43,8 @@ internal sealed class Shop : IDisposable
     /// <summary>The latest calls, oldest first.</summary>
     public IEnumerable<ShopCall> Calls => _calls;
 
+    public bool IsFailing(ShopInstance instance) => IsBroken && instance.Id == ShopInstance.Breakable;
+
     public Task VisitAsync(CancellationToken cancellationToken) =>
         CallAsync(ShopInstance.All[0].Service, ShopInstance.All[0].Port, cancellationToken);
 
@@ -48,12 +52,14 @@ internal sealed class Shop : IDisposable
     public async Task ServeAsync(HttpContext http)
     {
         var instance = ShopInstance.All.First(it => it.Port == http.Connection.LocalPort);
-        var upstreams = http.Request.Path == "/health" ? [] : instance.Upstreams;
+        var isCheck = http.Request.Path == "/health";
+        await Task.Delay(isCheck ? TimeSpan.Zero : _settings.ChooseDelay(instance), _time, http.RequestAborted);
+        var upstreams = isCheck ? [] : instance.Upstreams;
         var calls = await Task.WhenAll(
             upstreams.Select(it => CallAsync(it, instance.GetUpstreamPort(it), http.RequestAborted))
         );
         (http.Response.StatusCode, var text) =
-            IsBroken && instance.Service == "payments" ? (500, "the bank does not respond")
+            IsFailing(instance) ? (500, "the bank does not respond")
             : Array.Find(calls, static it => it.Status != 200) is { } failed ? (502, $"{failed.Service} failed")
             : (200, instance.Id);
         await http.Response.WriteAsync(text, http.RequestAborted);

@@ -37,8 +37,13 @@ press checkout/deny
 eventually "the call is denied" responds checkout 'RBAC: access denied'
 press checkout/allow
 press payments/break
-eventually "payments has left the mesh" responds payments 'no healthy upstream'
+eventually "the other instance serves all payments" responds payments payments-2
+eventually "the other instance has the lock" output payments-2 on laptop consul kv get shop/payments/settlement-lock
 press payments/repair
+eventually "the repaired instance is called" state '.experiment.milliseconds > 0'
+on laptop consul kv put shop/catalog/delay-ms 20000
+eventually "the shop follows its setting" responds catalog 'no response'
+on laptop consul kv put shop/catalog/delay-ms 10
 press servers/start
 eventually "the shop works again" responds storefront storefront-v1
 eventually "the server is back" count 4 alive on laptop consul members
