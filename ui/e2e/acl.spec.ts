@@ -49,6 +49,11 @@ async function remove(page: Page, nextTitle: string) {
   await expect(page.locator('h1')).toHaveText(nextTitle);
 }
 
+test('the overview of a management token does not suggest hidden problems', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/overview');
+  await expect(page.locator('.headline')).toHaveText('No problems found');
+});
+
 test('a token is checked, shows what it may read, and outlasts signing out', async ({ page, clusters }) => {
   await openSecured(page, clusters, 'dc1/services', '');
   await expect(main(page)).toContainText('You are not signed in');

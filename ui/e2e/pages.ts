@@ -10,7 +10,7 @@ import { expect, openSecured } from './fixtures';
 export const pages = [
   { name: 'overview', path: 'dc1/overview', text: 'connection refused' },
   { name: 'palette', path: 'dc1/overview', button: 'Jump to', text: 'Enter to open' },
-  { name: 'question', path: 'dc1/services/web', button: 'curl', text: 'HttpClient' },
+  { name: 'question', path: 'dc1/services/web', button: 'API request', text: 'HttpClient' },
   { name: 'token', path: 'dc1/services', button: 'Token', text: 'Secret ID' },
   { name: 'maintenance', path: 'dc1/nodes/server-1', button: 'Start maintenance', text: 'Reason' },
   { name: 'restore', path: 'dc1/servers', button: 'Restore', text: 'Snapshot file' },

@@ -16,7 +16,7 @@ const direct = { encoding: 'utf8', stdio: 'pipe', env: { ...process.env, no_prox
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Value' });
 
 async function runCurl(page: Page, options = '') {
-  await button(page, 'curl').click();
+  await button(page, 'API request').click();
   return execSync(`${await page.locator('dialog pre', { hasText: /^curl/ }).innerText()} ${options}`, direct);
 }
 

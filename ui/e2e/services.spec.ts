@@ -50,12 +50,12 @@ test('the curl and dig commands of a page run, and a DNS name is copied', async 
       stdio: 'pipe',
       env: { ...process.env, no_proxy: '*' },
     });
-  await button(page, 'curl').press('Enter');
+  await button(page, 'API request').press('Enter');
   expect(JSON.parse(await run(/^curl/))).toHaveLength(2);
   expect(await run(/^dig/)).toContain('6379 db-1.node.dc1.consul');
 
   await page.goto('dc1/services/redis/instances/db-2/redis-2/health-checks');
-  await button(page, 'curl').press('Enter');
+  await button(page, 'API request').press('Enter');
   expect(JSON.parse(await run(/^curl/))).toMatchObject([{ Service: { ID: 'redis-2' } }]);
 });
 

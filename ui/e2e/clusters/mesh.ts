@@ -3,9 +3,13 @@ import { buildAgentUrl, type Clusters, until } from './Clusters';
 
 const upstreamPort = 9100;
 
+/** Sends a request to the upstream port for api of the sidecar of web. */
+export const fetchApi = (mesh: Clusters, path: string) =>
+  fetch(`http://${mesh.agent('mesh-1').address}:${upstreamPort}${path}`);
+
 /** Calls api through the sidecar of web. Gives the version that has responded, or the status of a rejection. */
 export async function callApi(mesh: Clusters, path = '/') {
-  const response = await fetch(`http://${mesh.agent('mesh-1').address}:${upstreamPort}${path}`);
+  const response = await fetchApi(mesh, path);
   const text = await response.text();
   return response.ok ? text : response.status;
 }
@@ -54,7 +58,13 @@ export async function seedMesh(mesh: Clusters, run: (name: string, parameters: s
 async function serve(mesh: Clusters, Name: string, number: number) {
   const agent = mesh.agent(Name === 'web' ? 'mesh-1' : 'mesh-2');
   const [ID, version, Address, Port] = [`${Name}-${number}`, `v${number}`, agent.address, 9000 + number];
-  createServer(({ url }, response) => response.writeHead(url === '/broken' ? 500 : 200).end(version))
+  let requests = 0;
+  createServer(({ url }, response) => {
+    const respond = () => response.writeHead(url === '/broken' ? 500 : 200).end(version);
+    response.shouldKeepAlive &&= url !== '/close';
+    if (url === '/sometimes-slow' && ++requests % 10 === 0) setTimeout(respond, 1000);
+    else respond();
+  })
     .listen(Port, Address)
     .unref();
   const Upstreams =

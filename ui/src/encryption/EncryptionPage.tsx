@@ -8,6 +8,8 @@ import { StateBadge } from '../health/StateBadge';
 import { formatDate } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
 import { useOnce } from '../live/useOnce';
+import { meshPath } from '../mesh/meshPath';
+import { Link } from '../routing/Link';
 import { useText } from './messages';
 
 interface Keyring {
@@ -75,24 +77,30 @@ function Certificates() {
   return (
     <Card title={t.certificates} aside={t.formatCertificateScope(settings.LocalDatacenter)}>
       <Loaded live={useOnce<{ Agents: AgentStatus[] }>('/v1/praetor/status')}>
-        {({ Agents }) => (
-          <Items items={Agents} getKey={({ Node }) => Node} first={30} empty={t.noCertificate}>
-            {({ Node, Report, ReportError, Failure }) => (
-              <>
-                <h3>{Node}</h3>
-                {!Report?.Certificates?.length && (
-                  <p className="muted">{Report ? t.noCertificate : Failure || ReportError}</p>
-                )}
-                {Report?.Certificates?.map(({ Subject, NotAfter, Status }) => (
-                  <div key={Subject + NotAfter} className="row">
-                    <code>{Subject}</code>
-                    <StateBadge state={Status} label={t.validUntil(formatDate(NotAfter))} />
-                  </div>
-                ))}
-              </>
-            )}
-          </Items>
-        )}
+        {({ Agents }) =>
+          Agents.every(({ Report }) => Report && !Report.Certificates?.length) ? (
+            <p className="padded muted">
+              {t.noTls} <Link to={meshPath(settings.LocalDatacenter, 'certificates')}>{t.meshCertificates}</Link>
+            </p>
+          ) : (
+            <Items items={Agents} getKey={({ Node }) => Node} first={30} empty={t.noCertificate}>
+              {({ Node, Report, ReportError, Failure }) => (
+                <>
+                  <h3>{Node}</h3>
+                  {!Report?.Certificates?.length && (
+                    <p className="muted">{Report ? t.noCertificate : Failure || ReportError}</p>
+                  )}
+                  {Report?.Certificates?.map(({ Subject, NotAfter, Status }) => (
+                    <div key={Subject + NotAfter} className="row">
+                      <code>{Subject}</code>
+                      <StateBadge state={Status} label={t.validUntil(formatDate(NotAfter))} />
+                    </div>
+                  ))}
+                </>
+              )}
+            </Items>
+          )
+        }
       </Loaded>
     </Card>
   );

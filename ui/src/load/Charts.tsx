@@ -1,9 +1,10 @@
 import { ChartLine } from 'lucide-react';
+import { Chart } from '../charts/Chart';
+import { Card } from '../design/Card';
 import { Empty } from '../design/Empty';
 import { formatMilliseconds, formatNumber } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
-import { Chart } from './Chart';
 import { useText } from './messages';
 
 type Figure =
@@ -35,7 +36,15 @@ export function Charts({ dc, whose }: { dc: string; whose: 'leader' | 'agent' })
         const all = (figure: Figure) => Samples.map((sample) => sample[figure]);
         const measured = (figure: Figure, unit = 1) => all(figure).map((value) => value / unit || null);
         const chart = (title: string, format: (value: number) => string, lines: Record<string, (number | null)[]>) => (
-          <Chart title={title} times={all('Time')} lines={lines} format={format} />
+          <Card title={title}>
+            <Chart
+              title={title}
+              times={all('Time')}
+              lines={Object.entries(lines).map(([label, values]) => ({ label, values }))}
+              format={format}
+              spansGaps
+            />
+          </Card>
         );
         return (
           <>

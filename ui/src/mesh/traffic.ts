@@ -21,6 +21,9 @@ export function computeErrorShares({ Traffic, Action }: MeshEdge) {
 
 export const toneOfFailures = (share: number) => (share < 0.1 ? 'warning' : 'critical');
 
+/** Whether the calls are TCP connections, which have no latency and whose HTTP errors are invisible. */
+export const isTcp = (edge: MeshEdge) => getRate(edge) > 0 && edge.Traffic?.MeanMilliseconds === 0;
+
 export function formatLatency({ Traffic }: MeshEdge) {
   const milliseconds = Traffic?.MeanMilliseconds;
   if (!milliseconds) return '';

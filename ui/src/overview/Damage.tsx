@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { settings } from '../api/settings';
 import type { Summary } from '../catalog/summary';
 import { Items } from '../design/Items';
+import { Prose } from '../design/Prose';
 import { CheckSubject } from '../health/CheckSubject';
 import { findReason } from '../health/health';
 import { stateIcons } from '../health/StateBadge';
@@ -10,6 +11,7 @@ import { FailingSince } from '../journal/FailingSince';
 import { Moment } from '../journal/Moment';
 import { useLeader } from '../live/Connection';
 import { Link } from '../routing/Link';
+import { useSelf } from '../signin/session';
 import { Dismiss } from './Dismiss';
 import { buildFindingPath, type Finding } from './findings';
 import { useText } from './messages';
@@ -17,6 +19,9 @@ import { useFindings } from './useFindings';
 
 /** Only the first findings show when their check began to fail, because each one needs a request. */
 const shownFirst = 5;
+
+/** The built-in policies global-management and builtin/global-read-only. */
+const globalPolicies = ['00000000-0000-0000-0000-000000000001', '00000000-0000-0000-0000-000000000002'];
 
 const buildKey = ({ Kind, Service, Source, Node, Cause, Problem }: Finding) =>
   JSON.stringify(Service || Node ? [Kind, Service, Source, Node, Cause?.ServiceName] : Problem);
@@ -40,10 +45,16 @@ export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
     !isLeaderless && (
       <div className="finding headline card passing">
         <CircleCheck />
-        <h2>{settings.AclsEnabled ? t.noVisibleAttention : t.noAttention}</h2>
+        <h2>{settings.AclsEnabled ? <NoVisibleProblems /> : t.noAttention}</h2>
       </div>
     )
   );
+}
+
+function NoVisibleProblems() {
+  const t = useText();
+  const readsEverything = useSelf().data?.Policies?.some(({ ID }) => globalPolicies.includes(ID));
+  return readsEverything ? t.noAttention : t.noVisibleAttention;
 }
 
 function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated: boolean }) {
@@ -71,7 +82,11 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
             </div>
           ) : (
             <div className="row">
-              {Detail && <span className="reason mono">{Detail}</span>}
+              {Detail && (
+                <span>
+                  <Prose text={Detail} />
+                </span>
+              )}
               {Since && (
                 <span className="muted">
                   {t.since} <Moment time={Since} />
@@ -79,7 +94,11 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
               )}
             </div>
           )}
-          {hasRemedy && <p className="remedy muted small">{Remedy}</p>}
+          {hasRemedy && (
+            <p className="remedy muted">
+              <Prose text={Remedy} />
+            </p>
+          )}
         </div>
         {ID && (
           <button type="button" className="button small" onClick={() => setDismissing(true)}>

@@ -1,6 +1,7 @@
 import { path } from '../api/url';
 import type { Instance } from '../catalog/types';
 import { Card } from '../design/Card';
+import { fitsInPath } from '../kv/store/names';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
 import { IntentionList } from '../mesh/intentions/IntentionsPage';
@@ -22,10 +23,14 @@ interface Props {
 
 const pollSeconds = 5;
 
+/** The instances through which the mesh reaches a service. A service outside the mesh has none. */
+export const useMeshEndpoints = (dc: string, name: string) =>
+  useLive<Instance[]>(fitsInPath(name) ? path`/v1/health/connect/${name}` : null, { dc }, pollSeconds).data ?? [];
+
 /** Shows nothing for a service outside the mesh, and does not request the topology for such a service. */
 export function ServiceMesh({ dc, name, instances }: Props & { instances: Instance[] }) {
   const t = useText();
-  const endpoints = useLive<Instance[]>(path`/v1/health/connect/${name}`, { dc }, pollSeconds).data ?? [];
+  const endpoints = useMeshEndpoints(dc, name);
   const sidecars = endpoints.filter(({ Service }) => Service.Kind === 'connect-proxy');
   const gateways = endpoints.filter(isGateway);
   const kind = instances.find(isGateway)?.Service.Kind;

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { lazy, Suspense, useMemo } from 'react';
 import { path } from '../api/url';
 import { dnsName, dnsQuery } from '../catalog/dns';
 import { useInstances } from '../catalog/queries';
@@ -23,13 +23,16 @@ import { HowToRegister } from './HowToRegister';
 import { InstanceList } from './InstanceList';
 import { useText } from './messages';
 import { ServiceHealth } from './ServiceHealth';
-import { ServiceMesh } from './ServiceMesh';
+import { ServiceMesh, useMeshEndpoints } from './ServiceMesh';
 import { TopologyLink } from './TopologyLink';
+
+const ServiceCharts = lazy(() => import('../traffic/ServiceCharts'));
 
 export function ServicePage({ dc, name }: { dc: string; name: string }) {
   const t = useText();
   const live = useInstances(dc, name);
   const { counts, state, nodeCount, tags } = useMemo(() => summarize(live.data ?? []), [live.data]);
+  const isInMesh = useMeshEndpoints(dc, name).length > 0;
   const total = sumCounts(counts);
   const { calls } = combine(state, useFailingCalls(dc).get(name));
   return (
@@ -62,6 +65,7 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
                     <FailingCallsLink dc={dc} calls={calls} />
                   </p>
                 )}
+                <Suspense>{isInMesh && <ServiceCharts key={name} dc={dc} service={name} />}</Suspense>
                 <div className="columns">
                   <ServiceHealth dc={dc} instances={instances} counts={counts} />
                   <DnsNames dc={dc} name={name} tags={tags} />

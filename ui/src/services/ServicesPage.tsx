@@ -179,7 +179,7 @@ function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<
     ...(hasSidecars ? [proxies] : []),
     {
       id: 'details',
-      title: t.reasonOrTags,
+      title: t.details,
       only: 'desktop',
       width: '36%',
       cell: ({ calls, Cause, Kinds, Sources, Tags: tags }) => {

@@ -55,7 +55,7 @@ export const useText = defineMessages(
     noIntentions: 'No intention for this service is visible.',
     health: 'Health',
     groupBy: 'Group by metadata',
-    reasonOrTags: 'Reason, or tags',
+    details: 'Details',
   },
   {
     services: '服务',
@@ -110,6 +110,6 @@ export const useText = defineMessages(
     noIntentions: '没有此服务的可见访问意图。',
     health: '健康状况',
     groupBy: '按元数据分组',
-    reasonOrTags: '原因或标签',
+    details: '详情',
   },
 );

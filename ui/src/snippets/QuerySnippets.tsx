@@ -18,7 +18,7 @@ export function QuerySnippets({ query }: { query: ShownQuery }) {
     <>
       <button type="button" className="button small quiet" title={t.title} onClick={() => setOpen(true)}>
         <Terminal />
-        curl · C# · dig
+        {t.button}
       </button>
       {isOpen && (
         <Dialog isLight title={t.title} isWide onClose={() => setOpen(false)}>

@@ -2,6 +2,7 @@ import { CircleHelp, Stethoscope } from 'lucide-react';
 import { useState } from 'react';
 import { Card } from '../../design/Card';
 import { Empty } from '../../design/Empty';
+import { Prose } from '../../design/Prose';
 import { StateBadge } from '../../health/StateBadge';
 import { language } from '../../i18n/messages';
 import { Loaded } from '../../live/Loaded';
@@ -61,7 +62,7 @@ function Explanation(call: Call) {
             <div className={`notice ${status}`} role="status">
               <strong>{t[status](call.source, call.destination)}</strong>
               {first && <p>{first.Text}</p>}
-              {first && /^(calls-|cause)/.test(first.Kind) && <p className="mono">{first.Detail}</p>}
+              {first && /^(calls-|cause)/.test(first.Kind) && <p>{first.Detail}</p>}
             </div>
             <Card title={t.steps}>
               <ol className="items mesh-steps">
@@ -94,8 +95,16 @@ function StepItem({ call: { dc, source }, step }: { call: Call; step: CallStep }
         <p>
           <Link to={paths.service(dc, step.Service)}>{step.Service}</Link>: {step.Text}
         </p>
-        {step.Detail && <p className="mono muted">{step.Detail}</p>}
-        {step.Remedy && <strong>{step.Remedy}</strong>}
+        {step.Detail && (
+          <p className="muted">
+            <Prose text={step.Detail} />
+          </p>
+        )}
+        {step.Remedy && (
+          <strong>
+            <Prose text={step.Remedy} />
+          </strong>
+        )}
       </div>
       {step.Kind.endsWith('-denies') && (
         <button type="button" className="button primary" onClick={() => setAllowing(true)}>

@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useState } from 'react';
-import { computeErrorShares, formatLatency, formatRate, formatShare, getRate, toneOfFailures } from '../traffic';
+import { computeErrorShares, formatLatency, formatRate, formatShare, getRate, isTcp, toneOfFailures } from '../traffic';
 import { type MeshEdge, nameOfEdge, type Topology } from '../useTopology';
 import { computeLabelPlaces, computePlaces, type Place, placesAround } from './layout';
 import { useText } from './messages';
@@ -128,8 +128,10 @@ function Label({ sizes, edge, place }: { sizes: Sizes; edge: MeshEdge; place: Pl
   const { failed, denied } = computeErrorShares(edge);
   const { label } = sizes;
   const share = formatShare(computeErrorShare(edge));
-  const figures = [formatRate(getRate(edge)), formatLatency(edge)].filter(Boolean);
+  const figures = [formatRate(getRate(edge)), isTcp(edge) ? 'TCP' : formatLatency(edge)].filter(Boolean);
   const lines = sizes === compact ? figures : [figures.join(' · ')];
+  // "0% failed" would read as a verdict on the requests inside the connections.
+  const failures = isTcp(edge) && !failed ? t.connects : t.failed(share);
   const [x, y] = [findLabelLeft(sizes, place) + label.width / 2, findMiddle(sizes, place)];
   return (
     <>
@@ -140,7 +142,7 @@ function Label({ sizes, edge, place }: { sizes: Sizes; edge: MeshEdge; place: Pl
         </text>
       ))}
       <text x={x} y={y + 8 * lines.length} className="mesh-errors">
-        {denied > failed ? t.denied(share) : t.failed(share)}
+        {denied > failed ? t.denied(share) : failures}
       </text>
     </>
   );

@@ -10,7 +10,7 @@ const lines = [
 ] as const;
 
 /** Draws a sample of each line with the styles of the graph. */
-export function Legend() {
+export function Legend({ hasTcp }: { hasTcp: boolean }) {
   const t = useText();
   return (
     <ul className="mesh-legend mesh-lines" aria-label={t.legend}>
@@ -30,6 +30,12 @@ export function Legend() {
         <span className="badge accent">v2 10%</span>
         {t.subsetShare}
       </li>
+      {hasTcp && (
+        <li>
+          <span className="badge">TCP</span>
+          {t.tcp}
+        </li>
+      )}
     </ul>
   );
 }

@@ -11,7 +11,7 @@ import { Decision } from '../Decision';
 import { meshPath } from '../meshPath';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
-import { computeErrorShares, formatLatency, formatRate, formatShare, getRate, toneOfFailures } from '../traffic';
+import { computeErrorShares, formatLatency, formatRate, formatShare, getRate, isTcp, toneOfFailures } from '../traffic';
 import { type MeshEdge, nameOfEdge, type Topology, useTopology } from '../useTopology';
 import { Graph } from './Graph';
 import { listCalls, throughGateways } from './gateways';
@@ -20,6 +20,7 @@ import { around } from './layout';
 import { useText } from './messages';
 import { computeSubsetShares, type ObservedService, observe, toneOfService } from './observed';
 import { ServiceBox, Subsets } from './ServiceBox';
+import { useSteadyTraffic } from './steadyTraffic';
 
 /** A graph of more services is mostly crossing lines, so the page first offers a list to choose from. */
 const drawnMax = 30;
@@ -32,7 +33,7 @@ export function TopologyPage({ dc }: { dc: string }) {
     <Loaded live={useTopology(dc)}>
       {(whole) =>
         whole.Services.length > 0 ? (
-          <Mesh dc={dc} whole={whole} />
+          <Mesh key={dc} dc={dc} reported={whole} />
         ) : (
           <Empty icon={Network} title={t.empty}>
             {t.emptyAdvice}
@@ -43,8 +44,9 @@ export function TopologyPage({ dc }: { dc: string }) {
   );
 }
 
-function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
+function Mesh({ dc, reported }: { dc: string; reported: Topology }) {
   const t = useText();
+  const whole = useSteadyTraffic(reported);
   const [focus, setFocus] = useSearchParam('focus');
   const [chosenHops, setHops] = useSearchParam('hops');
   const [view, setView] = useSearchParam('view');
@@ -85,7 +87,7 @@ function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
             <ServiceList dc={dc} services={services.filter(({ Name }) => Name.includes(focus))} />
           ) : (
             <>
-              <Legend />
+              <Legend hasTcp={calls.some(isTcp)} />
               <Graph
                 dc={dc}
                 topology={topology}
@@ -177,6 +179,11 @@ function Rates({ edge }: { edge: MeshEdge }) {
   return (
     <div className="row">
       {edge.Traffic && formatRate(getRate(edge))}
+      {isTcp(edge) && (
+        <span className="badge" title={t.tcp}>
+          TCP
+        </span>
+      )}
       {failed > 0 && <span className={`badge ${toneOfFailures(failed)}`}>{t.failed(formatShare(failed))}</span>}
       {denied > 0 && <span className="badge critical">{t.denied(formatShare(denied))}</span>}
     </div>

@@ -1,4 +1,4 @@
-import { getRate, sum } from '../traffic';
+import { getRate, isTcp, sum } from '../traffic';
 import type { MeshEdge, Topology, Traffic } from '../useTopology';
 
 /**
@@ -33,6 +33,7 @@ function merged(calls: MeshEdge[]): Omit<MeshEdge, 'Source' | 'Destination'> {
     Rate: sum(calls.map(getRate)),
     FailedRate: sum(observed.map(({ FailedRate }) => FailedRate)),
     DeniedRate: sum(observed.map(({ DeniedRate }) => DeniedRate)),
+    MeanMilliseconds: calls.every((call) => isTcp(call) || !getRate(call)) ? 0 : undefined,
     Allowed: null,
     Denied: null,
     Subsets: observed.flatMap(({ Subsets }) => Subsets),
