@@ -51,10 +51,6 @@ public abstract class ApiCommand : Command
         }
     }
 
-    /// <summary>Creates a client for a request whose failure is not an error. The caller disposes it.</summary>
-    /// <exception cref="ApiException">The flags or the environment name a file that cannot be read.</exception>
-    protected ApiClient Connect(CommandContext context) => _http.Connect(context);
-
     /// <summary>
     /// Creates another client for the same agent, with the token from a file. The caller disposes it.
     /// </summary>

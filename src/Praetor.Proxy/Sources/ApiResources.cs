@@ -9,6 +9,7 @@ using Envoy.Extensions.TransportSockets.Tls.V3;
 using Envoy.Type.Matcher.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Mesh.Entries;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Extensions;
@@ -157,10 +158,7 @@ internal sealed class ApiResources
             return [CreateAddress(upstream.LocalBindAddress, port)];
         }
 
-        // An upstream with an explicit address keeps its port.
-        return
-            isIPv6Node
-            && !(_proxy.Upstreams ?? []).Any(it => it.LocalBindPort == port && it.LocalBindAddress is "::1" or "::")
+        return isIPv6Node && IPv6Upstreams.IsPortFree(_proxy.ToConfig(), port)
             ? [CreateAddress(Loopback, port), CreateAddress("::1", port)]
             : [CreateAddress(Loopback, port)];
     }

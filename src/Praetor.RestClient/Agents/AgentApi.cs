@@ -44,7 +44,7 @@ public sealed class AgentApi
 
     /// <summary>
     /// Whether the agent's service mesh uses IPv6. Praetor tells every client. Returns null if the agent does not tell,
-    /// as Consul does not without <c>agent:read</c>.
+    /// as Consul does not before 1.22 or without <c>agent:read</c>.
     /// </summary>
     public async Task<bool?> IsIPv6NodeAsync(CancellationToken cancellationToken)
     {
@@ -55,9 +55,10 @@ public sealed class AgentApi
         }
 
         // A reverse proxy may reject the path with any status. In Consul, the bind address decides.
-        return (int)response.Status is >= 400 and < 500 and not 429
-            ? null
-            : response.Record<AgentSelf>().Value.Config.BindAddr.Contains(':', StringComparison.Ordinal);
+        var bound = (int)response.Status is >= 400 and < 500 and not 429
+            ? ""
+            : response.Record<AgentSelf>().Value.Config.BindAddr;
+        return bound.Length > 0 ? bound.Contains(':', StringComparison.Ordinal) : null;
     }
 
     /// <summary>Reads <c>/v1/agent/self</c> with the header that needs no permission. Consul sends no such header.</summary>

@@ -1,6 +1,6 @@
-using System.Net;
 using Envoy.Config.Core.V3;
 using Envoy.Config.Listener.V3;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
@@ -57,17 +57,15 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     /// <summary>
     /// Returns the same listener on <c>::1</c>. Returns null if the registration says where this listener binds, or
-    /// gives that port of <c>::1</c> to another upstream.
+    /// gives that port of <c>::1</c> to the application or to another upstream.
     /// </summary>
-    public UpstreamListener? CopyToIPv6(ConnectProxyConfig proxy)
-    {
-        var isTaken = (proxy.Upstreams ?? []).Any(it =>
-            it.LocalBindPort == Port
-            && Basics.ParseIP(it.LocalBindAddress) is { } address
-            && (address.Equals(IPAddress.IPv6Loopback) || address.Equals(IPAddress.IPv6Any))
-        );
-        return this is { Host: "", Port: > 0, Json: "" } && !isTaken ? this with { Host = "::1" } : null;
-    }
+    public UpstreamListener? CopyToIPv6(ConnectProxyConfig proxy) =>
+        this is { Host: "", Port: > 0, Json: "" } && IPv6Upstreams.IsPortFree(proxy, Port)
+            ? this with
+            {
+                Host = "::1",
+            }
+            : null;
 
     /// <summary>Adds the names that this listener can have at a proxy, whatever the state of its upstream is.</summary>
     public void AddNamesTo(List<string> names)

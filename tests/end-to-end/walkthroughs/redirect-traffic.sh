@@ -92,9 +92,13 @@ for each in nftables/nftables/10.0.0.11 iptables/iptables/10.0.0.12 legacy/iptab
   for target in ::1 127.0.0.1; do arrives "$pod:8601" "$pod" udp $target 53; done
   [ "$firewall" = nftables ] || count 2 '^-A (OUTPUT|PREROUTING)' on "$pod" ip6tables-save -t nat >/dev/null
 
+  # Any program can respond at the agent's address, so only a run with -proxy-id removes the IPv6 rules.
   start "$pod" -dev
   eventually "the agent responds" on "$pod" curl -sf 127.0.0.1:8500/v1/agent/self
-  output 'routable IPv6 address' redirect -proxy-inbound-port 20000
+  redirect -proxy-inbound-port 20000
+  arrives "$pod:15001" "$pod" tcp fd00::2 80
+  on "$pod" curl -sf -X PUT 127.0.0.1:8500/v1/agent/service/register -d '{"Name": "web", "Port": 80, "Connect": {"SidecarService": {}}}'
+  output 'routable IPv6 address' redirect -proxy-id web-sidecar-proxy
   stop "$pod" TERM
   arrives far:80 "$pod" tcp fd00::2 80
   echo "ok: $pod, an IPv6 node"

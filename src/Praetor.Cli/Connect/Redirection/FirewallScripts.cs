@@ -75,7 +75,7 @@ internal static partial class FirewallScripts
 
     private static string[] IptablesRedirection(RedirectionPlan plan, IPFamily family) =>
         [
-            .. plan.Inbound().Select(static rule => IptablesRule(InboundChain, rule)),
+            .. plan.Inbound(family).Select(static rule => IptablesRule(InboundChain, rule)),
             .. plan.Outbound(family).Select(static rule => IptablesRule(OutboundChain, rule)),
             $"-A PREROUTING -j {InboundChain}",
             $"-A OUTPUT -j {OutboundChain}",
@@ -110,7 +110,7 @@ internal static partial class FirewallScripts
     private static string[] NftRedirection(RedirectionPlan plan, IPFamily family) =>
         [
             $"add table {family.Keyword} {Table}",
-            .. NftChain(family, "prerouting", plan.Inbound()),
+            .. NftChain(family, "prerouting", plan.Inbound(family)),
             .. NftChain(family, "output", plan.Outbound(family)),
         ];
 

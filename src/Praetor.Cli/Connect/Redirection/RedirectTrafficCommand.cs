@@ -150,14 +150,17 @@ internal sealed class RedirectTrafficCommand : ApiCommand
                 .Select(static check => check.ExposedPort)
             : [];
 
-    /// <summary>Without <c>-proxy-id</c>, the command must also work without an agent. It then returns null.</summary>
+    /// <summary>
+    /// Without <c>-proxy-id</c>, the command must also work without an agent. It then returns null. The application
+    /// can listen at the address of a missing agent, so this request has no token.
+    /// </summary>
     private async Task<bool?> TryAskForIPv6Async(CommandContext context, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(AgentWaitMax, context.Clock);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            using var client = Connect(context);
+            using var client = ConnectWithToken(context, secret: "");
             return await client.Agent.IsIPv6NodeAsync(ended.Token);
         }
         catch (Exception failure)
@@ -179,14 +182,22 @@ internal sealed class RedirectTrafficCommand : ApiCommand
         Task<ProgramRun> RunAsync(string[] command, string input) =>
             ProgramRun.RunAsync(context, [.. enter, .. command], input, cancellationToken);
 
-        var handling = await new Firewall(RunAsync, isIPv6Node).InstallAsync(plan, _firewall.Value, cancellationToken);
+        // Without -proxy-id, the application may have responded instead of the agent. It must not be able to remove
+        // the IPv6 rules of an earlier run.
+        var isTrusted = isIPv6Node == true || _id.Value.Length > 0;
+        var firewall = new Firewall(RunAsync, isTrusted ? isIPv6Node : null);
+        var handling = await firewall.InstallAsync(plan, _firewall.Value, cancellationToken);
         if (
-            handling == IPv6Handling.Ignore
+            (handling == IPv6Handling.Ignore || (handling == IPv6Handling.RejectInbound && isIPv6Node is null))
             && File.Exists(IPv6Exposure.AddressFile)
             && IPv6Exposure.BuildWarning(await RunAsync(["cat", IPv6Exposure.AddressFile], "")) is { } warning
         )
         {
-            context.Error.WriteLine(warning);
+            if (handling == IPv6Handling.Ignore)
+            {
+                context.Error.WriteLine(warning);
+            }
+
             if (isIPv6Node is null)
             {
                 context.Error.WriteLine(

@@ -37,8 +37,19 @@ internal sealed record RedirectionPlan
 
     public required IPv6Handling IPv6 { get; init; }
 
-    /// <summary>The rules for new inbound connections. The first match wins.</summary>
-    public IEnumerable<NatRule> Inbound() => [.. InboundExclusions(), new() { LocalPort = InboundPort }];
+    /// <summary>
+    /// The rules for new inbound connections. The first match wins. A redirection also replaces the address with one of
+    /// the interface's addresses. With IPv6, that is often not the address on which the proxy listens, so connections
+    /// to the proxy's own port are left alone.
+    /// </summary>
+    public IEnumerable<NatRule> Inbound(IPFamily family) =>
+        [
+            .. InboundExclusions(),
+            .. family == IPFamily.IPv6
+                ? (NatRule[])[new() { Port = FormattableString.Invariant($"{InboundPort}") }]
+                : [],
+            new() { LocalPort = InboundPort },
+        ];
 
     /// <summary>The rules that let inbound connections bypass the proxy, over both IPv4 and IPv6.</summary>
     public IEnumerable<NatRule> InboundExclusions() =>

@@ -14,6 +14,15 @@ public sealed class FirewallTests
     private readonly Dictionary<string, ProgramRun> _results = [];
     private readonly List<(string Program, string Script)> _scripts = [];
 
+    /// <summary>Bug: the redirection moved these connections to another address, on which the proxy did not listen.</summary>
+    [Fact]
+    public async Task IPv6_connection_to_the_port_of_the_proxy_keeps_its_address()
+    {
+        await InstallAsync(Firewall.Iptables, isIPv6Node: true);
+
+        Assert.Matches(@"--dport (\d+) -j RETURN\n.*INBOUND .* --to-ports? \1\n", _scripts[0].Script);
+    }
+
     [Fact]
     public async Task Each_address_family_gets_its_own_exclusions_and_DNS_rules()
     {

@@ -46,6 +46,10 @@ public sealed class IPv6NodeTests
         Sidecar + Upstream + ",{'DestinationName':'b','LocalBindPort':1,'LocalBindAddress':'::1'}]}",
         "127.0.0.1/1 ::/9+ ::1/1"
     )]
+    [InlineData(
+        Sidecar + "'LocalServiceAddress':'::1','Upstreams':[{'DestinationName':'a','LocalBindPort':80}]}",
+        "127.0.0.1/80 ::/9+"
+    )]
     public void Explicit_addresses_stay_as_they_are(string fields, string expected) =>
         Assert.Equal(expected, FormatAddresses(Render(fields, isIPv6Node: true)));
 
