@@ -38,7 +38,7 @@ internal static class Sidecars
             }
         }
 
-        return owner.Connect?.SidecarService is { Port: > 0 } ? 0 : null;
+        return owner.Connect?.SidecarService is { } sidecar && ServiceDefinitions.GetPort(sidecar) > 0 ? 0 : null;
     }
 
     /// <summary>The complete definition of the sidecar, with defaults from its service.</summary>

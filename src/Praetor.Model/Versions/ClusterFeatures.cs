@@ -80,7 +80,9 @@ public static class ClusterFeatures
         Since<HeaderMatch>(Consul122, "Contains", it => it.Contains != ""),
         Since<HeaderMatch>(Consul122, "IgnoreCase", it => it.IgnoreCase),
         Since<MeshHttp>(Consul122, "HTTP.Incoming", it => it.Incoming is not null),
-        Since<MeshConfig>(Consul122, "ValidateClusters", it => it.ValidateClusters is not null),
+        // The Consul releases that have this field store false in every mesh config entry. If an older server drops
+        // that value, proxies only validate their clusters, as with Consul 1.16.
+        Since<MeshConfig>(Consul122, "ValidateClusters", it => it.ValidateClusters is true),
         Since<HttpRequestMatch>(Consul1192, "CaseInsensitive", it => it.CaseInsensitive),
         Since<LinkedService>(Consul1192, "DisableAutoHostRewrite", it => it.DisableAutoHostRewrite),
         Since<RemoteKeySet>(Consul122, "UseSNI", it => it.UseSni),

@@ -68,11 +68,13 @@ public readonly record struct FeatureLevel : IComparable<FeatureLevel>
         new(ClusterVersions.Consul, Math.Max(0, Array.FindLastIndex(Releases, it => it <= release)));
 
     /// <summary>
-    /// Returns the level of a Consul release such as <c>1.21.5</c>, or null if the text is no release from 1.16 on. The
+    /// Returns the level of a Consul release such as <c>1.21.5</c> or <c>v1.22.0-rc1</c>, or null if the text is no release from 1.16 on. The
     /// lower bound keeps Praetor's own version from being mistaken for a Consul release.
     /// </summary>
     public static FeatureLevel? ParseConsul(string? text) =>
-        System.Version.TryParse(text, out var release) && release >= Releases[0] ? FromConsul(release) : null;
+        System.Version.TryParse(text?.TrimStart('v').Split('-')[0], out var release) && release >= Releases[0]
+            ? FromConsul(release)
+            : null;
 
     public int CompareTo(FeatureLevel other) => (Version, _step).CompareTo((other.Version, other._step));
 

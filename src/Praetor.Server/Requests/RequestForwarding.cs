@@ -1,5 +1,6 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
@@ -105,10 +106,10 @@ internal sealed class RequestForwarding(
             return NoPath;
         }
 
-        // Check the remote servers' versions, because an older server would drop a TTL and report success. The agent
+        // Check the remote servers' versions, because an older server would drop a TTL or the named ports, and report success. The agent
         // that received the request knows only its own datacenter.
         if (
-            request is KvsRequest or TxnRequest
+            request is KvsRequest or TxnRequest or RegisterRequest
             && FeatureSearch.In(request)?.RejectionBy(known.Select(static it => VersionLimit.From(it.Server)))
                 is { } rejection
         )

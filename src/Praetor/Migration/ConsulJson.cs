@@ -95,6 +95,7 @@ internal static class ConsulJson
         new()
         {
             CheckID = json.Get("CheckID").AsText(),
+            Type = json.Get("Type").AsText(),
             Definition = new() { SessionName = json.Get("Definition").Get("SessionName").AsText() },
         };
 

@@ -18,19 +18,39 @@ internal static class FeatureFindings
             .Select(static it => MemberVersion.ReadLevel(it.Tags))
             .Append(FeatureLevel.Latest)
             .Min();
-        return from it in ListRecords(cluster)
-            let used = FeatureSearch.In(it.Record)
-            where used?.Level > level
-            select new Finding(
-                Severity.WouldBreak,
-                it.Area,
-                it.Subject,
-                $"The record uses {used.MissingIn(level)}. Beside these servers, Praetor accepts only the features of Consul {level.ConsulRelease}. It would reject writes of the record, and would not let a Consul server join.",
-                used.Level <= FeatureLevel.Consul122
-                    ? "Upgrade Consul to 1.22 first, or remove the feature from the record."
-                    : "Remove the feature from the record until the migration is complete."
-            );
+        return FindMissingFeatures(cluster, level)
+            .Concat(level < FeatureLevel.Consul122 ? FindSessionChecks(cluster) : []);
     }
+
+    /// <summary>
+    /// An older release stores a session check without its <c>SessionName</c>, and treats it as an ordinary check.
+    /// Praetor would apply the same log entries by other rules.
+    /// </summary>
+    private static IEnumerable<Finding> FindSessionChecks(ClusterInventory cluster) =>
+        from node in cluster.Nodes
+        from check in node.Checks
+        where check is { Type: "session", Definition.SessionName: "" }
+        select new Finding(
+            Severity.WouldBreak,
+            Areas.Catalog,
+            $"check {GoQuote.Quote(check.CheckID)} on node {GoQuote.Quote(node.Name)}",
+            "This Consul release treats a check of the type session as an ordinary check, but Praetor follows Consul 1.22. The two can disagree about the sessions of that node, and so about who holds a lock.",
+            "Deregister the check. Then run `consul snapshot save -stale` on each server, so that the conversion does not apply the check's log entries again."
+        );
+
+    private static IEnumerable<Finding> FindMissingFeatures(ClusterInventory cluster, FeatureLevel level) =>
+        from it in ListRecords(cluster)
+        let used = FeatureSearch.In(it.Record)
+        where used?.Level > level
+        select new Finding(
+            Severity.WouldBreak,
+            it.Area,
+            it.Subject,
+            $"The record uses {used.MissingIn(level)}. Beside these servers, Praetor accepts only the features of Consul {level.ConsulRelease}. It would reject writes of the record, and would not let a Consul server join.",
+            used.Level <= FeatureLevel.Consul122
+                ? "Upgrade Consul to 1.22 first, or remove the feature from the record."
+                : "Remove the feature from the record until the migration is complete."
+        );
 
     private static IEnumerable<(string Area, string Subject, object Record)> ListRecords(ClusterInventory cluster) =>
         [

@@ -56,7 +56,7 @@ public sealed class NewerFieldsTests
         "'TLS':{'Enabled':false},'Listeners':[{'Name':'l','Port':1,'Protocol':'tcp','Default':null}]",
         ""
     )]
-    [InlineData("mesh", "'ValidateClusters':false", "ValidateClusters")]
+    [InlineData("mesh", "'ValidateClusters':true", "ValidateClusters")]
     [InlineData(
         "service-router",
         "'Routes':[{'Match':{'HTTP':{'PathPrefix':'/a','case_insensitive':true}}}]",

@@ -43,6 +43,12 @@ public sealed class VersionFormatTests
     }
 
     [Theory]
+    [InlineData("v1.22.1")]
+    [InlineData("1.23.0-dev")]
+    public void Release_is_read_as_Consul_prints_it(string text) =>
+        Assert.Equal(FeatureLevel.Consul122, FeatureLevel.ParseConsul(text));
+
+    [Theory]
     [InlineData("1.0")]
     [InlineData("22")]
     [InlineData("latest")]

@@ -1,3 +1,4 @@
+using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Simulation.Servers;
 using Xunit;
@@ -12,7 +13,7 @@ public sealed class ExpirySimulationTests
 
     /// <summary>A simulated server only has Consul's tag, so the test asserts that the write never reaches it.</summary>
     [Fact]
-    public void Ttl_is_not_forwarded_to_a_datacenter_of_Consul_servers()
+    public void Ttl_and_named_ports_are_not_forwarded_to_a_datacenter_of_Consul_servers()
     {
         var world = new ServerWorld(seed: 1, datacenters: 2);
         world.Run(async () =>
@@ -38,6 +39,26 @@ public sealed class ExpirySimulationTests
             var result = await world.Slots[0].TryAsync(KvMethods.Apply, write with { Ttl = "1m" });
 
             Assert.Matches("^The write uses TTL.* in dc2 runs Consul", result?.Error?.Text);
+
+            // Bug: the older server dropped the named ports, and stored the service with port 0.
+            NamedPort[] ports =
+            [
+                new()
+                {
+                    Name = "http",
+                    Port = 80,
+                    Default = true,
+                },
+            ];
+            var registration = new RegisterRequest
+            {
+                Datacenter = "dc2",
+                Node = "n",
+                Address = "10.0.0.1",
+                Service = new() { Service = "web", Ports = ports },
+            };
+            var registered = await world.Slots[0].TryAsync(CatalogMethods.Register, registration);
+            Assert.Matches("^The write uses Ports.* in dc2 runs Consul", registered?.Error?.Text);
         });
     }
 }

@@ -23,6 +23,18 @@ public sealed class FeatureFindingsTests : IDisposable
         Assert.Contains("Upgrade Consul to 1.22 first", (await _consul.RunAsync()).Output, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: Consul 1.19.2 drops the name, and a Praetor follower then gave a held lock away.</summary>
+    [Theory]
+    [InlineData("1.19.2:", 1)]
+    [InlineData("1.22.0:", 0)]
+    public async Task Session_check_without_a_name_is_reported_before_1_22(string build, int count)
+    {
+        _consul.WithMembers(("a", "consul", build));
+        _consul.With("/v1/internal/ui/nodes", SessionCheck.Replace("esm", "", StringComparison.Ordinal));
+
+        Assert.Equal(count, (await _consul.CheckAsync()).Findings.Count);
+    }
+
     [Fact]
     public async Task Templated_policy_is_reported_before_1_19_2()
     {
