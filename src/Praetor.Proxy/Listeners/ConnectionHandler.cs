@@ -159,19 +159,30 @@ internal sealed class ConnectionHandler(
         downstream.Connection.CompleteInline();
         if (chain.Http is { } http)
         {
-            await servers.ServeAsync(downstream, http.HeadersKiB, context => requests.ServeAsync(context, downstream));
-
-            // Clients such as curl check the host name only after the handshake, and then close the connection.
-            if (downstream is { HasSentRequest: false, UncoveredName: { } name })
-            {
-                traffic.Failure = HandshakeFailed(downstream, $"no certificate has the host name {name}");
-                reports.CountCall(traffic);
-            }
+            await ServeHttpAsync(http.HeadersKiB, traffic);
         }
         else if (chain.Tcp is { } tcp)
         {
             traffic.Failure = await new TcpRelay(traffic, tcp, reports, time).RunAsync(tables);
             reports.Ended(traffic, tcp.Logs);
+        }
+    }
+
+    private async Task ServeHttpAsync(int headersKiB, Traffic traffic)
+    {
+        var downstream = traffic.Downstream;
+        try
+        {
+            await servers.ServeAsync(downstream, headersKiB, context => requests.ServeAsync(context, downstream));
+        }
+        finally
+        {
+            // Clients such as curl check the host name only after the handshake, and then close or reset the connection.
+            if (downstream is { HasSentRequest: false, UncoveredName: { } name })
+            {
+                traffic.Failure = HandshakeFailed(downstream, $"no certificate has the host name {name}");
+                reports.Ended(traffic, accessLogs: []);
+            }
         }
     }
 }

@@ -111,6 +111,8 @@ def test_token_of_a_service_is_deleted():
 @slow
 def test_agent_restarts_after_the_token_of_its_service_was_deleted():
     diagnosis = Diagnosis()
+    # A TTL check keeps its status across a restart only if it has had an update.
+    diagnosis.shop.agent.manage("PUT", "/v1/agent/check/pass/service:web-sidecar-proxy")
     diagnosis.server.manage("DELETE", f"/v1/acl/token/{diagnosis.shop.api_token['AccessorID']}")
     diagnosis.shop.agent.stop()
     diagnosis.shop.agent.start()
