@@ -44,6 +44,9 @@ public sealed class OwnCertificate
 
     internal SslStreamCertificateContext Context { get; }
 
+    /// <summary>Whether the first certificate is valid for a host name or an IP address.</summary>
+    public bool Covers(string host) => CertificateTrust.HasName(Context.TargetCertificate, host);
+
     /// <summary>
     /// Parses a certificate file and a key file. As in Go, peers receive all certificates in the file's order, except
     /// for the <see cref="Omitted"/> ones.

@@ -63,7 +63,13 @@ public static class TrafficSteps
 
     /// <inheritdoc cref="Finding.MayBeSymptom"/>
     public static bool MayBeSymptom(CallStep step, EdgeTraffic edge) =>
-        step.Kind == FindingKinds.CallsSlow || (step.Kind != FindingKinds.CallsDenied && FindRemedy(edge) is null);
+        step.Kind switch
+        {
+            FindingKinds.CallsSlow => true,
+            FindingKinds.CallsDenied => false,
+            _ => !edge.LastError.StartsWith(CallErrors.CannotConnect, StringComparison.Ordinal)
+                && !edge.LastError.StartsWith(CallErrors.RateLimit, StringComparison.Ordinal),
+        };
 
     private static CallStep CheckPassedCalls(EdgeTraffic edge, string shares)
     {

@@ -113,11 +113,18 @@ internal sealed class ConnectionHandler(
         {
             return HandshakeFailed(downstream, Displaced);
         }
+        catch (Exception ended) when (Connection.HasEnded(ended) && downstream.UncoveredName is { } name)
+        {
+            return DescribeUncovered(downstream, name);
+        }
         finally
         {
             _handshakes.Leave(place);
         }
     }
+
+    private static LocalReply DescribeUncovered(Downstream downstream, string name) =>
+        HandshakeFailed(downstream, $"no certificate has the host name {name}");
 
     private static LocalReply HandshakeFailed(Downstream downstream, string reason) =>
         LocalReply.BadHandshake.Because(
@@ -180,7 +187,7 @@ internal sealed class ConnectionHandler(
             // Clients such as curl check the host name only after the handshake, and then close or reset the connection.
             if (downstream is { HasSentRequest: false, UncoveredName: { } name })
             {
-                traffic.Failure = HandshakeFailed(downstream, $"no certificate has the host name {name}");
+                traffic.Failure = DescribeUncovered(downstream, name);
                 reports.Ended(traffic, accessLogs: []);
             }
         }

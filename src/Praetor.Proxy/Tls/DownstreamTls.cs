@@ -92,10 +92,11 @@ internal sealed class DownstreamTls
     public bool IsInTrustedDomain(DownstreamIdentity caller) =>
         Array.Exists(_origins, it => caller.Uri.StartsWith(it, StringComparison.Ordinal));
 
-    /// <summary>Returns the SNI of a ClientHello if the listener has certificates for host names, and none covers it.</summary>
+    /// <summary>Returns the SNI of a ClientHello if no certificate covers it. In the mesh, the SNI is no host name.</summary>
     public string? FindUncoveredName(byte[] hello) =>
-        Identity is null
+        !RequiresCertificate
         && Listeners.ClientHello.ReadServerName(hello) is { Length: > 0 } name
+        && Identity?.Certificate.Covers(name) != true
         && !SecretNames.Any(it => _findSecret(it)?.Covers(name) == true)
             ? name
             : null;

@@ -24,6 +24,7 @@ public sealed class CauseTests
     [Theory]
     [InlineData("", "calls-degraded api, calls-fail web")]
     [InlineData("web did not respond within 15 s", "calls-degraded api, calls-fail web")]
+    [InlineData("no healthy instance of service web", "calls-degraded api, calls-fail web")]
     [InlineData("cannot connect to web at 10.0.0.1:21000", "calls-fail web, calls-degraded api")]
     public void Failing_upstream_comes_first_unless_a_proxy_has_seen_another_cause(string error, string order) =>
         Assert.Equal(order, Describe(Examine(ToWeb with { LastError = error }, ToApi with { FailedRate = 2 })));
