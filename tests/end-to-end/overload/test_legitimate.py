@@ -187,6 +187,16 @@ def test_restore_of_130_mib():
     )
 
 
+def test_restore_of_200_mb():
+    old = start_agent(0, 2048)
+    assert_all_succeed(lambda n: call(old, "PUT", f"/v1/kv/{n}", os.urandom(256 << 10)), range(800), threads=8)
+    archive = call(old, "GET", "/v1/snapshot").body
+    old.kill()
+    assert len(archive) > 200_000_000, "the values cannot be compressed"
+    new = start_agent(0, 1024)
+    assert_all_succeed(lambda it: call(new, "PUT", *it), [("/v1/snapshot", archive), ("/v1/kv/new", "x")], threads=1)
+
+
 def test_limited_token_at_full_speed():
     """No limit rejects a token that sends as fast as it can. bench/secure.py measures its rate. Needs wrk."""
     agent = start_agent(0, 512, build_acl_config())
