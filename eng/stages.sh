@@ -36,7 +36,7 @@ stage_end-to-end() {
 }
 
 stage_regressions() {
-  eng/setup.sh clients
+  eng/setup.sh clients native
   if is_full; then eng/setup.sh other-tools firewalls; fi
   use_executable
   # The trial takes too long for CI, but the tests of its rules do not.
