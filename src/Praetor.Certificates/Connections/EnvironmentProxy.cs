@@ -44,9 +44,14 @@ public sealed class EnvironmentProxy(Func<string, string?> readVariable) : IWebP
     /// <inheritdoc/>
     public bool IsBypassed(Uri host) => GetProxy(host) is null;
 
-    /// <inheritdoc/>
+    /// <summary>
+    /// Returns credentials only for Basic authentication and for SOCKS, as in Consul. .NET chooses the strongest scheme
+    /// that has credentials, such as NTLM, and does not fall back to Basic if that scheme fails.
+    /// </summary>
     public NetworkCredential? GetCredential(Uri uri, string authType) =>
-        new[] { _https, _http }.FirstOrDefault(it => it?.Url == uri && it.Credential is not null)?.Credential;
+        authType.ToLowerInvariant() is "basic" or "socks5"
+            ? new[] { _https, _http }.FirstOrDefault(it => it?.Url == uri && it.Credential is not null)?.Credential
+            : null;
 
     private static string ReadEitherCase(Func<string, string?> readVariable, string name) =>
         readVariable(name) is { Length: > 0 } value ? value : readVariable(name.ToLowerInvariant()) ?? "";

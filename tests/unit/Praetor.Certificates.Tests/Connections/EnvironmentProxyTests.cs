@@ -58,6 +58,21 @@ public sealed class EnvironmentProxyTests
         Assert.Null(proxy.GetCredential(new Uri("http://corp.test"), "Basic"));
     }
 
+    /// <summary>Bug: a proxy that offered NTLM or Negotiate beside Basic rejected every request.</summary>
+    [Theory]
+    [InlineData("http", "Basic", "secret")]
+    [InlineData("socks5", "socks5", "secret")]
+    [InlineData("http", "NTLM", null)]
+    [InlineData("http", "Negotiate", null)]
+    [InlineData("http", "Digest", null)]
+    public void Only_Basic_and_SOCKS_get_the_password(string scheme, string authType, string? expected) =>
+        Assert.Equal(
+            expected,
+            Create($"HTTP_PROXY={scheme}://ada:secret@proxy:1")
+                .GetCredential(new Uri($"{scheme}://proxy:1"), authType)
+                ?.Password
+        );
+
     private static EnvironmentProxy Create(string variables)
     {
         var values = variables.Split(';').Select(static it => it.Split('=')).ToDictionary(it => it[0], it => it[1]);
