@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Praetor.Files;
 using Praetor.Foundation.Storage;
+using Praetor.Platform.Files;
 
 namespace Praetor.Platform.Logging;
 
@@ -21,6 +22,7 @@ public sealed class LogFile : IDisposable
     private FileStream _file;
     private bool _endsInsideLine;
     private bool _canRotate = true;
+    private bool _hasRotationFailed;
 
     // The age that the file had at a timestamp of the monotonic clock.
     private (TimeSpan Value, long At) _age;
@@ -38,7 +40,9 @@ public sealed class LogFile : IDisposable
         if (_file is { CanSeek: true, Length: > 0 })
         {
             // Not every file system knows when a file was created; it is at least as old as its last write.
-            var age = time.GetUtcNow() - File.GetLastWriteTimeUtc(_file.SafeFileHandle);
+            DateTimeOffset written = File.GetLastWriteTimeUtc(_file.SafeFileHandle);
+            var created = FileBirth.Read(_file.SafeFileHandle) ?? written;
+            var age = time.GetUtcNow() - (created < written ? created : written);
             _age = (age > TimeSpan.Zero ? age : TimeSpan.Zero, time.GetTimestamp());
             _endsInsideLine = EndsInsideLine();
         }
@@ -49,20 +53,21 @@ public sealed class LogFile : IDisposable
     }
 
     /// <summary>Appends text to the current file, as UTF-8.</summary>
+    /// <returns>
+    /// A warning for the operator if the rotation has begun to fail, and otherwise null. The text is written anyway.
+    /// </returns>
     /// <exception cref="IOException">
-    /// The disk is full or fails, or the file cannot be rotated. The next write tries again.
+    /// The disk is full or fails, or the file cannot be rotated and has used up the space that the settings allow for
+    /// all files. The next write tries again.
     /// </exception>
-    public void Write(string text)
+    public string? Write(string text)
     {
         try
         {
-            if (_file.CanSeek)
-            {
-                SeekToEndOfCurrent();
-            }
-
+            var warning = _file.CanSeek ? RotateIfDue(SeekToEndOfCurrent()) : null;
             _file.Write(Encoding.UTF8.GetBytes(_endsInsideLine ? "\n" + text : text));
             _endsInsideLine = false;
+            return warning;
         }
         catch (Exception failure) when (failure is UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
@@ -119,7 +124,8 @@ public sealed class LogFile : IDisposable
         }
     }
 
-    private void SeekToEndOfCurrent()
+    /// <summary>Returns the path and the length of the current file.</summary>
+    private (string Path, long Length) SeekToEndOfCurrent()
     {
         // Another program may have deleted, renamed or truncated the file. .NET does not tell a file's inode, so size
         // and time identify the file. Opening it for each write would be simpler, but would lose the log when the
@@ -136,13 +142,41 @@ public sealed class LogFile : IDisposable
         }
 
         // A device such as /dev/null has no length.
-        var length = _file.CanSeek ? _file.Seek(0, SeekOrigin.End) : 0;
+        return (named.FullName, _file.CanSeek ? _file.Seek(0, SeekOrigin.End) : 0);
+    }
+
+    /// <summary>Returns the warning of <see cref="Write"/>.</summary>
+    private string? RotateIfDue((string Path, long Length) file)
+    {
         var isOld = _age.Value + _time.GetElapsedTime(_age.At) >= _settings.AgeMax;
-        if (_canRotate && length > 0 && (isOld || (_settings.SizeMax > 0 && length >= _settings.SizeMax)))
+        var isLarge = _settings.SizeMax > 0 && file.Length >= _settings.SizeMax;
+        if (!_canRotate || file.Length == 0 || !(isOld || isLarge))
         {
-            Replace(named.FullName);
+            return null;
+        }
+
+        try
+        {
+            Replace(file.Path);
+            _hasRotationFailed = false;
+            return null;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException && MayGrow(file.Length))
+        {
+            // A file that is too old or too large is better than a lost entry.
+            var isFirst = !_hasRotationFailed;
+            _hasRotationFailed = true;
+            return isFirst
+                ? $"Cannot rotate {file.Path}. Check that this process may write to the directory: {failure.Message}"
+                : null;
         }
     }
+
+    /// <summary>A file that cannot be rotated may take the space of the rotated files, but must not take more.</summary>
+    private bool MayGrow(long length) =>
+        _settings.SizeMax <= 0
+        || _settings.OldFilesMax == 0
+        || length / _settings.SizeMax <= Math.Max(_settings.OldFilesMax, 0);
 
     private void Reopen()
     {
@@ -173,7 +207,8 @@ public sealed class LogFile : IDisposable
         // deleted first.
         times.Add(Math.Max((_time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100, times.LastOrDefault() + 1));
         var rotated = OldPath(times[^1], name);
-        File.Move(file, rotated);
+        // Without "overwrite", .NET copies a file that it cannot rename, such as a mounted file, at every attempt.
+        File.Move(file, rotated, overwrite: true);
         if (HostPath.ResolveIfPossible(_current) == rotated)
         {
             // A link to a descriptor, such as /dev/stdout, follows the renamed file.

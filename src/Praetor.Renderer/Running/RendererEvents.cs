@@ -87,6 +87,9 @@ internal static partial class RendererEvents
     [LoggerMessage(EventId = 21012, Level = LogLevel.Warning, Message = "(vault) the token is not renewed: {Response}")]
     public static partial void LogTokenNotRenewed(this ILogger logger, string response);
 
+    [LoggerMessage(EventId = 21019, Level = LogLevel.Warning, Message = "(logging) {Warning}")]
+    public static partial void LogNotRotated(this ILogger logger, string warning);
+
     [LoggerMessage(
         EventId = 21013,
         Level = LogLevel.Warning,

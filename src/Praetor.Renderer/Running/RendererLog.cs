@@ -67,11 +67,17 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
             CultureInfo.InvariantCulture,
             $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'} [{name}] {message}\n"
         );
+        string? warning = null;
         lock (_gate)
         {
             Attempt(() => standardError.Write(GoString.ToBytes(line)));
-            Attempt(() => _file?.Write(line));
+            Attempt(() => warning = _file?.Write(line));
             Attempt(() => _syslog?.Send(Syslog.ToSeverity(logLevel), message));
+        }
+
+        if (warning is not null)
+        {
+            this.LogNotRotated(warning);
         }
     }
 

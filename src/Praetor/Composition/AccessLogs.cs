@@ -12,7 +12,7 @@ using Praetor.Processes.Self;
 namespace Praetor.Composition;
 
 /// <summary>The log of denied requests, and the audit log with its files.</summary>
-internal sealed class AccessLogs : IDisposable
+internal sealed partial class AccessLogs : IDisposable
 {
     // How long an audit sink may take to flush its queue at shutdown. A healthy disk needs less than a second.
     private static readonly TimeSpan DrainMax = TimeSpan.FromSeconds(10);
@@ -27,7 +27,7 @@ internal sealed class AccessLogs : IDisposable
         [
             .. config.Sinks.Select(sink => new AuditWriter(
                 sink.Name,
-                Open(sink),
+                Open(sink, loggers.CreateLogger<AuditWriter>()),
                 TimeProvider.System,
                 loggers.CreateLogger<AuditWriter>()
             )),
@@ -67,7 +67,7 @@ internal sealed class AccessLogs : IDisposable
         }
     }
 
-    private Action<string> Open(AuditSink sink)
+    private Action<string> Open(AuditSink sink, ILogger logger)
     {
         if (sink.Path is "/dev/stdout" or "/dev/stderr")
         {
@@ -87,7 +87,17 @@ internal sealed class AccessLogs : IDisposable
             AgeMax = age > TimeSpan.Zero ? age : TimeSpan.MaxValue,
             OldFilesMax = sink.RotateMaxFiles,
         };
-        _files.Add(new LogFile(settings, TimeProvider.System));
-        return _files[^1].Write;
+        var file = new LogFile(settings, TimeProvider.System);
+        _files.Add(file);
+        return text =>
+        {
+            if (file.Write(text) is { } warning)
+            {
+                LogNotRotated(logger, warning);
+            }
+        };
     }
+
+    [LoggerMessage(EventId = 12660, Level = LogLevel.Warning, Message = "The audit log is not rotated: error={Reason}")]
+    private static partial void LogNotRotated(ILogger logger, string reason);
 }

@@ -133,7 +133,10 @@ internal sealed class AgentLog : ILoggerProvider
     {
         try
         {
-            _file?.Write(line);
+            if (_file?.Write(line) is { } warning)
+            {
+                WriteOwnEntry(LogLevel.Warning, warning);
+            }
         }
         catch (IOException failure)
         {
@@ -158,13 +161,18 @@ internal sealed class AgentLog : ILoggerProvider
     {
         if (_failures.IsDue(out _))
         {
-            var text = new LogFields($"Log entries are missing in {missingIn}: error={LogFields.Quoted(reason)}", []);
-            WriteToOutput(
-                _asJson
-                    ? LogLine.Json(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null)
-                    : LogLine.Text(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null)
-            );
+            WriteOwnEntry(LogLevel.Error, $"Log entries are missing in {missingIn}: error={LogFields.Quoted(reason)}");
         }
+    }
+
+    private void WriteOwnEntry(LogLevel level, string message)
+    {
+        var text = new LogFields(message, []);
+        WriteToOutput(
+            _asJson
+                ? LogLine.Json(_time.GetUtcNow(), level, "agent", text, error: null)
+                : LogLine.Text(_time.GetUtcNow(), level, "agent", text, error: null)
+        );
     }
 
     private void WriteToOutput(string line)

@@ -124,6 +124,7 @@ public sealed class ProcessKeyTests
         {
             ["log_file"] = agent.DirectoryPath + "/",
             ["log_rotate_bytes"] = 1,
+            ["log_rotate_max_files"] = 1,
         });
         // Root ignores the mode of a directory while it has this capability.
         await agent.StartAsync(

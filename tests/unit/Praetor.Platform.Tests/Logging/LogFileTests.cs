@@ -6,6 +6,9 @@ namespace Praetor.Platform.Tests.Logging;
 
 public sealed class LogFileTests : IDisposable
 {
+    // With a timestamp, this name is too long for a file. Unlike a missing permission, that also stops root.
+    private static readonly string Unrotatable = new('a', 250);
+
     private readonly string _directory = Directory.CreateTempSubdirectory("praetor-").FullName;
     private readonly ManualClock _clock = new();
 
@@ -140,6 +143,54 @@ public sealed class LogFileTests : IDisposable
         file.Write("b");
 
         Assert.Equal("ab", Content("consul.log"));
+    }
+
+    /// <summary>Bug: an agent that restarted daily never rotated its file, whose age counted from the last write.</summary>
+    [Fact]
+    public void Age_of_a_log_file_counts_from_its_creation()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux reports the creation time.");
+        File.WriteAllText(GetPath("consul.log"), "old\n");
+        var created = File.GetLastWriteTimeUtc(GetPath("consul.log"));
+        File.SetLastWriteTimeUtc(GetPath("consul.log"), created.AddHours(23));
+        _clock.Advance(created.AddHours(23) - _clock.GetUtcNow().UtcDateTime);
+        using var file = Open("");
+        file.Write("a");
+        _clock.Advance(TimeSpan.FromHours(2));
+        file.Write("b");
+
+        Assert.Equal("b", Content("consul.log"));
+        Assert.Equal(["old\na"], OldContents());
+    }
+
+    /// <summary>Bug: no further entry reached a file whose rotation failed.</summary>
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    public void File_that_cannot_be_rotated_is_continued_with_one_warning(long sizeMax, int kept)
+    {
+        using var file = Open(Unrotatable, sizeMax, kept);
+        Assert.Null(file.Write("a"));
+        _clock.Advance(TimeSpan.FromDays(1));
+
+        Assert.StartsWith("Cannot rotate ", file.Write("b"), StringComparison.Ordinal);
+        Assert.Null(file.Write("c"));
+        Assert.Equal("abc", Content(Unrotatable));
+    }
+
+    [Theory]
+    [InlineData(-1, "12")]
+    [InlineData(2, "123456")]
+    public void File_that_cannot_be_rotated_takes_only_the_space_of_all_files(int kept, string expected)
+    {
+        using var file = Open(Unrotatable, sizeMax: 2, kept);
+        foreach (var digit in expected)
+        {
+            file.Write($"{digit}");
+        }
+
+        Assert.ThrowsAny<IOException>(() => file.Write("x"));
+        Assert.Equal(expected, Content(Unrotatable));
     }
 
     [Fact]
