@@ -47,6 +47,9 @@ internal sealed partial record MachineFiles
 
     public required string Bind { get; init; }
 
+    /// <summary>The value that is written for <c>ports.server</c>; null to leave that setting alone.</summary>
+    public int? ServerPort { get; init; }
+
     private string OwnSettings =>
         $"""
             node_name  = {QuoteWhole(Node)}
@@ -323,7 +326,7 @@ internal sealed partial record MachineFiles
               use_cluster_dns_token  = true
             }
             ui_config { enabled = true }
-            ports { grpc = 8502 }
+            ports { grpc = 8502{{(ServerPort is { } port ? FormattableString.Invariant($", server = {port}") : "")}} }
             acl {
               enabled                  = true
               default_policy           = "deny"

@@ -61,7 +61,8 @@ internal sealed class MachineJoinCommand : SetUpCommand
     )
     {
         var token = await ReadTokenAsync(context, arguments, cancellationToken);
-        var servers = ListServers(arguments, token, present);
+        files = files with { ServerPort = ChooseServerPort(token, present) };
+        var servers = ListServers(arguments, token, files.ServerPort ?? present.Ports.Server);
         await files.RehearseAsync(token, present.Node.Domain);
         var (admission, caCertificates) = await RequestAsync(
             context,
@@ -108,7 +109,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
             return SetUpResult.Unchanged;
         }
 
-        var servers = ListServers(arguments, token, existing);
+        var servers = ListServers(arguments, token, existing.Ports.Server);
         return await new NodeRepair(files, existing).RunAsync(
             async node => (await RequestAsync(context, token, servers, files.Node, node, cancellationToken)).Admission,
             context.Output.WriteLine
@@ -177,12 +178,24 @@ internal sealed class MachineJoinCommand : SetUpCommand
         await JoinTokenArgument.ReadAsync(context, arguments is [var first, ..] ? first : "", cancellationToken)
         ?? throw new CommandException("The first argument must be a complete join token, or - for standard input.");
 
-    private static List<IPEndPoint> ListServers(IReadOnlyList<string> arguments, JoinToken token, AgentConfig config) =>
-        [
-            .. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it =>
-                ParseAddress(it, config.Ports.Server)
-            ),
-        ];
+    /// <summary>
+    /// A new agent requests its certificate on the port in its own <c>ports.server</c>, so it needs a port that a server
+    /// uses. Returns null if the operator has set the port, or if a server uses the default port.
+    /// </summary>
+    private static int? ChooseServerPort(JoinToken token, AgentConfig present)
+    {
+        // The addresses in the arguments may be forwarded ports, which the agent does not use.
+        var ports = token
+            .Servers.Select(static it => IPText.TryParseEndPoint(it, out var address) ? address.Port : 0)
+            .Where(static port => port > 0)
+            .ToList();
+        return present.GetSource("ports.server").Length > 0 || ports.Count == 0 || ports.Contains(present.Ports.Server)
+            ? null
+            : ports[0];
+    }
+
+    private static List<IPEndPoint> ListServers(IReadOnlyList<string> arguments, JoinToken token, int port) =>
+        [.. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it => ParseAddress(it, port))];
 
     private static Task<(Admission Admission, string CACertificates)> RequestAsync(
         CommandContext context,
