@@ -45,6 +45,11 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
             response = await SendAsync(servers, options with { AllowStale = false }, cancellationToken);
         }
 
+        if (Server == ServerKind.Consul && response.Status == EmptyStatus && response.IndexText is null)
+        {
+            throw ApiException.NotFromAgent();
+        }
+
         return new Reading(response.Status == EmptyStatus ? [] : response.RequireOk().Body, response.Index)
         {
             Filtering = DescribeFiltering(response, hasToken: servers.Consul.Transport.Secret.Length > 0),

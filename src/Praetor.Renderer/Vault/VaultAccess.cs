@@ -21,9 +21,12 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
 {
     private readonly ApiTransport _transport = new(ServerSettings.ForVault(values), handler: null);
 
-    // Guards _token, and is held during the request, because a wrapped token can be unwrapped only once.
+    // Guards the next fields, and is held during the request, because a wrapped token can be unwrapped only once.
     private readonly AsyncSlots _turn = new(1);
     private (string Given, string Usable)? _token = before?.Unwrapped;
+
+    // The timestamp of the last login, and the lease that Vault granted. A lease of zero never expires.
+    private (long At, TimeSpan Lease) _login;
 
     /// <summary>The settings by which queries time their next request.</summary>
     public LeaseTimes Times { get; } =
@@ -36,6 +39,12 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         _token is { Given.Length: > 0 } token && token.Given != token.Usable ? token : null;
 
     private string Role => values.Text("vault.k8s_auth_role_name");
+
+    // TokenRenewal decides when to log in again, if it runs.
+    private bool IsLoginExpiring =>
+        _login.Lease > TimeSpan.Zero
+        && !TokenRenewal.IsWanted(values)
+        && time.GetElapsedTime(_login.At) >= LeaseTimes.UntilRenewal(_login.Lease);
 
     /// <summary>Returns the body of a successful response, and throws for any other status.</summary>
     public static byte[] GetBody(ApiResponse response, string path) =>
@@ -113,7 +122,12 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         try
         {
             var given = GivenToken();
-            if (_token is not { } token || token.Given != given || logsInAgain)
+            if (
+                _token is not { } token
+                || token.Given != given
+                || logsInAgain
+                || (given.Length == 0 && IsLoginExpiring)
+            )
             {
                 _token = token = (given, await UsableTokenAsync(given));
             }
@@ -158,7 +172,7 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         if (given.Length > 0 || Role.Length == 0)
         {
             return given.Length > 0 && values.Truth("vault.unwrap_token")
-                ? await ExchangeAsync("sys/wrapping/unwrap", [], given)
+                ? (await ExchangeAsync("sys/wrapping/unwrap", [], given)).Token
                 : given;
         }
 
@@ -166,20 +180,23 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
             ? text
             : ReadText(values.Text("vault.k8s_service_account_token_path"));
         var login = new JsonObject { ["role"] = Role, ["jwt"] = account };
-        return await ExchangeAsync(
+        var began = time.GetTimestamp();
+        var (token, lease) = await ExchangeAsync(
             $"auth/{values.Text("vault.k8s_service_mount_path").Trim('/')}/login",
             login,
             token: ""
         );
+        _login = (began, lease);
+        return token;
     }
 
     // The query that started the exchange cannot cancel it, because all other queries need the token too.
-    private async Task<string> ExchangeAsync(string path, JsonObject body, string token) =>
+    private async Task<(string Token, TimeSpan Lease)> ExchangeAsync(string path, JsonObject body, string token) =>
         JsonRecords.Parse(
             GetBody(await SendAsync(path, body, token, CancellationToken.None), path),
-            static json => json.At("auth").At("client_token").Text()
+            static json => (Token: json.At("auth").At("client_token").Text(), Lease: LeaseTimes.GetLease(json))
         )
-            is { Length: > 0 } usable
+            is { Token.Length: > 0 } usable
             ? usable
             : throw new ApiException($"/v1/{path} returned no token");
 

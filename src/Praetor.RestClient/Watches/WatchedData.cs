@@ -39,7 +39,9 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
     )
     {
         var (entry, index) = await client.Kv.GetAsync(ByteString.From(key), options, cancellationToken);
-        return new WatchedData(json => WriteEntry(json, entry), index);
+        return entry is null && index == 0
+            ? throw ApiException.NotFromAgent()
+            : new WatchedData(json => WriteEntry(json, entry), index);
     }
 
     /// <summary>All keys with a prefix; null if there are none.</summary>
@@ -51,7 +53,9 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
     )
     {
         var (entries, index) = await client.Kv.ListAsync(ByteString.From(prefix), options, cancellationToken);
-        return new WatchedData(json => JsonWrite.List(json, entries.Count > 0 ? entries : null, WriteEntry), index);
+        return entries.Count == 0 && index == 0
+            ? throw ApiException.NotFromAgent()
+            : new WatchedData(json => JsonWrite.List(json, entries.Count > 0 ? entries : null, WriteEntry), index);
     }
 
     /// <summary>The names of all services with their tags.</summary>

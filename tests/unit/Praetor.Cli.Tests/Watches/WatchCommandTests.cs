@@ -11,7 +11,7 @@ public sealed class WatchCommandTests
     {
         var run = await CliRun.RunAsync(
             ["watch", "-type=keyprefix", "-prefix=a"],
-            [new("GET /v1/kv/a?recurse=", HttpStatusCode.NotFound, "")]
+            [new("GET /v1/kv/a?recurse=", HttpStatusCode.NotFound, "") { Index = 1 }]
         );
 
         Assert.Equal("null\n", run.Output);

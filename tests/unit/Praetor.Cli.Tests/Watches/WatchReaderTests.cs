@@ -71,6 +71,22 @@ public sealed class WatchReaderTests
         Assert.Equal(["""50 {"a":[]}""", """51 {"b":[]}"""], changes);
     }
 
+    /// <summary>Bug: the handler got <c>null</c> when a reverse proxy had no route to the agent.</summary>
+    [Theory]
+    [InlineData("key", "key", "GET /v1/kv/a")]
+    [InlineData("keyprefix", "prefix", "GET /v1/kv/a?recurse=")]
+    public async Task Status_404_without_an_index_is_an_error(string type, string parameter, string request)
+    {
+        var changes = await ChangesAsync(
+            Query(type, (parameter, "a")),
+            1,
+            new Exchange(request, HttpStatusCode.NotFound, "no route"),
+            new Exchange(request, HttpStatusCode.NotFound, "") { Index = 7 }
+        );
+
+        Assert.Equal(["7 null"], changes);
+    }
+
     [Fact]
     public async Task Watch_of_an_agent_service_blocks_on_its_content_hash()
     {
@@ -119,7 +135,7 @@ public sealed class WatchReaderTests
             query,
             new ReadOptions(),
             new ClockWithoutDelays(),
-            static error => Assert.Contains("(failed)", error, StringComparison.Ordinal)
+            static error => Assert.Matches(@"500 \(failed\)|404 \(the response has no X-Consul-Index", error)
         );
         var changes = new List<string>();
         await foreach (var change in reader.ChangesAsync(null, TestContext.Current.CancellationToken))
