@@ -3,13 +3,14 @@ using Praetor.Files;
 namespace Praetor.Platform.Files;
 
 /// <summary>
-/// Detects changes of files and directories by polling. inotify would miss files on network mounts, and directories
+/// Detects changes of configuration files by polling. inotify would miss files on network mounts, and directories
 /// that are replaced through a symbolic link, as in Kubernetes.
 /// </summary>
 /// <param name="paths">The files and directories to watch. Subdirectories are not watched.</param>
-public sealed class FileChanges(IReadOnlyList<string> paths)
+/// <param name="hasFormat">Whether <c>-config-format</c> is set, which makes every file a configuration file.</param>
+public sealed class FileChanges(IReadOnlyList<string> paths, bool hasFormat = false)
 {
-    private List<Mark> _seen = Look(paths);
+    private List<Mark> _seen = Look(paths, hasFormat);
     private bool _isSettled = true;
 
     /// <summary>
@@ -18,7 +19,7 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
     /// </summary>
     public bool HaveSettled()
     {
-        var now = Look(paths);
+        var now = Look(paths, hasFormat);
         if (!now.SequenceEqual(_seen))
         {
             (_seen, _isSettled) = (now, false);
@@ -30,8 +31,16 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
         return isNew;
     }
 
-    private static List<Mark> Look(IReadOnlyList<string> paths) =>
-        [.. paths.SelectMany(ListFiles).Select(ReadMark).OrderBy(static mark => mark.Path, StringComparer.Ordinal)];
+    private static List<Mark> Look(IReadOnlyList<string> paths, bool hasFormat) =>
+        [
+            .. paths
+                .SelectMany(ListFiles)
+                .Where(path => hasFormat || HasExtension(path) || HasExtension(HostPath.ResolveIfPossible(path)))
+                .Select(ReadMark)
+                .OrderBy(static mark => mark.Path, StringComparer.Ordinal),
+        ];
+
+    private static bool HasExtension(string path) => Path.GetExtension(path) is ".hcl" or ".json";
 
     private static IEnumerable<string> ListFiles(string path)
     {

@@ -105,7 +105,7 @@ internal sealed class AgentCommand : ICommand
             // Disposing the log flushes it, so it is always written before an error message.
             using var log = new AgentLog(output, config.Logging, TimeProvider.System);
             var source = new ConfigSource(
-                flags.Input.Paths,
+                flags.Input,
                 fromServers => Load(flags, fromServers, config.Addresses.Advertise),
                 reloaded => log.Apply(reloaded.Logging)
             );

@@ -65,7 +65,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _source = source;
 
         // The first look at the files comes before the start, which can take long.
-        _configChanges = config.Node.AutoReload ? new FileChanges(source.Paths) : null;
+        _configChanges = config.Node.AutoReload
+            ? new FileChanges(source.Input.Paths, hasFormat: source.Input.Format.Length > 0)
+            : null;
         _signals = signals;
         _log = log;
         var filter = new LoggerFilterOptions { MinLevel = LogLevel.Trace };

@@ -32,7 +32,7 @@ internal static class EmbeddedAgent
         using var log = new AgentLog(output, config.Logging, TimeProvider.System);
         log.Open(banner: "");
         var source = new ConfigSource(
-            flags.Input.Paths,
+            flags.Input,
             fromServers => AgentCommand.Load(flags, fromServers),
             reloaded => log.Apply(reloaded.Logging)
         );

@@ -63,5 +63,24 @@ public sealed class FileChangesTests : IDisposable
         Assert.True(changes.HaveSettled());
     }
 
+    /// <summary>Bug: a log file in the configuration directory made the agent reload without end.</summary>
+    [Theory]
+    [InlineData("config/agent.log", false, false)]
+    [InlineData("config/agent.log", true, true)]
+    [InlineData("config/a.json", false, true)]
+    [InlineData("linked.hcl", false, true)]
+    public void Only_files_that_the_agent_loads_are_watched(string name, bool hasFormat, bool expected)
+    {
+        Directory.CreateDirectory(GetPath("config"));
+        File.WriteAllText(GetPath("linked.hcl"), "");
+        File.CreateSymbolicLink(GetPath("config/link"), GetPath("linked.hcl"));
+        var changes = new FileChanges([GetPath("config")], hasFormat);
+
+        File.WriteAllText(GetPath(name), "1");
+
+        Assert.False(changes.HaveSettled());
+        Assert.Equal(expected, changes.HaveSettled());
+    }
+
     private string GetPath(string name) => Path.Combine(_directory, name);
 }
