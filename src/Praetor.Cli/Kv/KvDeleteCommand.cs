@@ -79,6 +79,12 @@ internal sealed class KvDeleteCommand : ApiCommand
             return "Error! Missing KEY argument";
         }
 
+        // The client removes a second slash. A script writes this prefix when the variable in "/$name/" is empty.
+        if (key == "/" && _recurse.Value)
+        {
+            return "Error! The prefix // would delete all keys. To delete all keys, pass the prefix /";
+        }
+
         if (!_cas.Value && _modifyIndex.Value != 0)
         {
             return "Cannot specify -modify-index without -cas!";

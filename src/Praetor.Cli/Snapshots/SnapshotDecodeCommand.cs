@@ -28,12 +28,13 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
             return Fail(context, SnapshotFiles.CountFault(arguments.Count));
         }
 
-        if (arguments[0] != "-")
+        await using var pipe = arguments[0] == "-" ? null : OpenIfPipe(arguments[0]);
+        if (arguments[0] != "-" && pipe is null)
         {
             return await PrintAsync(context, arguments[0], cancellationToken);
         }
 
-        // Copy standard input to a temporary file, because the archive is read twice.
+        // Copy standard input or the pipe to a temporary file, because the archive is read twice.
         var options = new FileStreamOptions
         {
             Mode = FileMode.CreateNew,
@@ -45,7 +46,7 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
         try
         {
             await using var copy = HostFile.Open(path, options.WithMode(FileModes.Private));
-            await context.Input.CopyToAsync(copy, cancellationToken);
+            await (pipe ?? context.Input).CopyToAsync(copy, cancellationToken);
             await copy.FlushAsync(cancellationToken);
             return await PrintAsync(context, path, cancellationToken);
         }
@@ -53,6 +54,27 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
         {
             return Fail(context, $"Error decoding the snapshot through a temporary file: {failure.Message}");
         }
+    }
+
+    /// <summary>Returns null for a file that can be read twice, and for a file that cannot be opened.</summary>
+    private static FileStream? OpenIfPipe(string path)
+    {
+        try
+        {
+            var file = HostFile.OpenRead(path);
+            if (!file.CanSeek)
+            {
+                return file;
+            }
+
+            file.Dispose();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // ReadAsync opens the file again, and reports the error.
+        }
+
+        return null;
     }
 
     private static async Task<int> PrintAsync(CommandContext context, string path, CancellationToken cancellationToken)

@@ -135,7 +135,8 @@ internal sealed class SnapshotSaveCommand : ApiCommand
         var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
         var wanted = _appendFilename.Value.Split(',');
         var version = wanted.Contains("version") ? $"-{agent.Version}" : "";
-        var datacenter = wanted.Contains("dc") ? $"-{agent.Datacenter}" : "";
+        var saved = client.Datacenter.Length > 0 ? client.Datacenter : agent.Datacenter;
+        var datacenter = wanted.Contains("dc") ? $"-{saved}" : "";
         var extension = Path.GetExtension(path);
         return path[..^extension.Length] + version + datacenter + extension;
     }

@@ -6,6 +6,16 @@ namespace Praetor.Cli.Tests.Kv;
 
 public sealed class KvKeysTests
 {
+    /// <summary>Bug: the command deleted all keys, and reported the prefix <c>/</c>.</summary>
+    [Fact]
+    public async Task Prefix_of_two_slashes_deletes_nothing()
+    {
+        var run = await CliRun.RunAsync(["kv", "delete", "-recurse", "//"]);
+
+        Assert.Equal(1, run.Exit);
+        Assert.StartsWith("Error! The prefix // would delete all keys.", run.Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Detailed_keys_have_their_metadata_but_no_value()
     {

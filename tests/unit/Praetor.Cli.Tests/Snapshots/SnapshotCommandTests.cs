@@ -1,3 +1,4 @@
+using System.IO.Pipes;
 using System.Net;
 using System.Text.Json;
 using Praetor.Cli.Tests.Running;
@@ -138,6 +139,45 @@ public sealed class SnapshotCommandTests : IDisposable
 
         Assert.Equal((1, ""), (run.Exit, run.Output));
         Assert.StartsWith("Error reading snapshot: ", run.Error, StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: the command opened the pipe twice, and found it empty the second time.</summary>
+    [Fact]
+    public async Task Decode_reads_a_pipe()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The test names the pipe through /dev/fd.");
+        var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
+        var path = $"/dev/fd/{pipe.GetClientHandleAsString()}";
+        using var reader = pipe.ClientSafePipeHandle;
+        await using (pipe)
+        {
+            // The archive fits into the pipe's buffer.
+            await pipe.WriteAsync(await File.ReadAllBytesAsync(Archive));
+        }
+
+        var run = await CliRun.RunAsync(["snapshot", "decode", path]);
+
+        Assert.Equal((0, ""), (run.Exit, run.Error));
+        Assert.Equal((await CliRun.RunAsync(["snapshot", "decode", Archive])).Output, run.Output);
+    }
+
+    /// <summary>Bug: a loop over the datacenters overwrote one file, which had the name of the agent's datacenter.</summary>
+    [Fact]
+    public async Task File_name_has_the_datacenter_that_was_saved()
+    {
+        var run = await CliRun.RunAsync(
+            ["snapshot", "save", "-datacenter=dc2", "-append-filename=dc", Path.Combine(_directory.FullName, "a.snap")],
+            [
+                new Exchange("GET /v1/agent/self?dc=dc2", HttpStatusCode.OK, """{"Config":{"Datacenter":"dc1"}}"""),
+                new Exchange("GET /v1/snapshot?dc=dc2", HttpStatusCode.OK, "")
+                {
+                    Bytes = await File.ReadAllBytesAsync(Archive),
+                },
+            ]
+        );
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Equal("a-dc2.snap", Assert.Single(_directory.GetFiles()).Name);
     }
 
     [Fact]
