@@ -187,7 +187,7 @@ public sealed class ApiTransport : IDisposable
         if (uri.Scheme == "https" && _settings.Tls.ServerName.Length > 0)
         {
             // .NET verifies the certificate against the Host header, and ignores TargetHost.
-            message.Headers.Host = _settings.Tls.ServerName;
+            message.Headers.Host = FormatHost(_settings.Tls.ServerName);
         }
 
         if (token.Length > 0)
@@ -207,6 +207,15 @@ public sealed class ApiTransport : IDisposable
         }
 
         return message;
+    }
+
+    private static string FormatHost(string serverName)
+    {
+        var isBareIPv6 = serverName[0] != '[' && Uri.CheckHostName(serverName) == UriHostNameType.IPv6;
+        using var trial = new HttpRequestMessage();
+        trial.Headers.TryAddWithoutValidation("Host", isBareIPv6 ? $"[{serverName}]" : serverName);
+        return trial.Headers.Host
+            ?? throw new ApiException($"The TLS server name \"{serverName}\" is not a host name or an IP address");
     }
 
     private OutgoingHttp Network(TlsClient tls)

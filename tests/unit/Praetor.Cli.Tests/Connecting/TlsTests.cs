@@ -39,6 +39,20 @@ public sealed class TlsTests : IDisposable
         Assert.Equal("leader", await RequestAsync(tls));
     }
 
+    /// <summary>Bug: both server names aborted the command with a stack trace.</summary>
+    [Fact]
+    public async Task Server_name_may_be_an_IPv6_address_but_must_be_valid()
+    {
+        Assert.Equal("leader", await RequestAsync(new ClientTlsSettings { CAFile = _caFile, ServerName = "::1" }));
+
+        var tls = new ClientTlsSettings { ServerName = "a/b" };
+        using var client = new ApiClient(new ClientSettings { Address = "https://127.0.0.1:1", Tls = tls });
+        var rejected = await Assert.ThrowsAsync<ApiException>(() =>
+            client.Status.LeaderAsync(TestContext.Current.CancellationToken)
+        );
+        Assert.Contains("is not a host name", rejected.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_agent_of_an_unknown_CA_is_rejected()
     {
@@ -127,6 +141,7 @@ public sealed class TlsTests : IDisposable
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddDnsName(name);
+        names.AddIpAddress(IPAddress.IPv6Loopback);
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         var now = TimeProvider.System.GetUtcNow();
