@@ -24,7 +24,8 @@ internal sealed class DestinationFile(TemplateSettings settings)
     // user.
     private const UnixFileMode NotInherited = UnixFileMode.SetUser | UnixFileMode.SetGroup;
 
-    // EBUSY and EROFS, which .NET passes on as the HResult. Linux, macOS and the BSDs use the same numbers.
+    // EACCES, EBUSY and EROFS, which .NET passes on as the HResult. Linux, macOS and the BSDs use the same numbers.
+    private const int IsDenied = 13;
     private const int IsMountPoint = 16;
     private const int IsReadOnlyFileSystem = 30;
 
@@ -128,7 +129,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
                 File.Delete(temporary);
             }
 
-            DurableWrites.SyncDirectory(DirectoryPath);
+            SyncDirectory();
         });
 
     /// <summary>Deletes the old file, or makes it the backup, after the new one has been accepted.</summary>
@@ -158,8 +159,21 @@ internal sealed class DestinationFile(TemplateSettings settings)
                 File.Delete(Target);
             }
 
-            DurableWrites.SyncDirectory(DirectoryPath);
+            SyncDirectory();
         });
+
+    private void SyncDirectory()
+    {
+        try
+        {
+            DurableWrites.SyncDirectory(DirectoryPath);
+        }
+        catch (IOException failure) when (failure.HResult == IsDenied)
+        {
+            // A sync needs read permission. The file is in place, so its command must run. A crash of the host can
+            // bring the old file back, which the next process replaces.
+        }
+    }
 
     private void MoveToTarget(string source)
     {
