@@ -278,9 +278,13 @@ internal sealed class TimeReader(string text)
         }
 
         // The offset of an abbreviation is known only if the local zone uses it for standard or daylight saving time.
-        const int HalfYear = 183 * 86_400;
+        // Each of them lasts at least a quarter of the year.
+        const int Quarter = 91 * 86_400;
         var near = In(Zone.Utc).Seconds;
-        var named = new[] { local.At(near), local.At(near + HalfYear) }.FirstOrDefault(it => it.Name == _zoneName);
+        var named = Enumerable
+            .Range(0, 4)
+            .Select(step => local.At(near + (step * Quarter)))
+            .FirstOrDefault(it => it.Name == _zoneName);
         var time = In(new Zone(_zoneName, _offset ?? named.Offset));
         var (name, offset) = local.At(time.Seconds);
         var isLocal = _offset is null

@@ -69,6 +69,17 @@ public sealed class LibraryTests
             )
         );
 
+    /// <summary>Bug: EST counted as UTC in October, because New York has daylight saving time half a year later too.</summary>
+    [Fact]
+    public void Abbreviation_of_the_other_season_has_its_offset() =>
+        Assert.Equal(
+            "2026-10-15 17:00:00 +0000 UTC",
+            SampleLibrary.Render(
+                """{{(sprig_toDate "2006-01-02 15:04 MST" "2026-10-15 12:00 EST").UTC}}""",
+                zone: TimeZoneInfo.FindSystemTimeZoneById("America/New_York")
+            )
+        );
+
     [Theory]
     [InlineData("a\tb")]
     [InlineData("\n")]
