@@ -45,12 +45,17 @@ public static class MachineTokens
         };
 
     /// <summary>
-    /// How many machines a stored join token admits: the last word of its description, or else the default of the role.
+    /// How many machines a stored join token admits: the number after "admits" in its description, or else the default
+    /// of the role. An operator may have added a remark to the description.
     /// </summary>
-    public static int ReadCount(AclToken join, bool isServer) =>
-        int.TryParse(join.Description.Split(' ')[^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
+    public static int ReadCount(AclToken join, bool isServer)
+    {
+        var rest = join.Description.Split("admits ", 2) is [_, var after] ? after : "";
+        var digits = string.Concat(rest.TakeWhile(char.IsAsciiDigit));
+        return int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? Math.Min(count, CountMax)
             : DefaultCount(isServer);
+    }
 
     /// <summary>The agent token of a machine, still without a secret.</summary>
     public static AclToken CreateAgentToken(AclNodeIdentity identity, string description) =>

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using Praetor.Agent.Membership;
 using Praetor.Cli.Machines;
@@ -16,6 +17,7 @@ using Praetor.Platform.Files;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Network;
 using Praetor.Platform.Storage;
+using Praetor.Sockets;
 using static Praetor.Foundation.Text.GoQuote;
 
 namespace Praetor.Machines;
@@ -89,8 +91,8 @@ internal sealed partial record MachineFiles
     }
 
     /// <summary>
-    /// Writes the files without secrets and removes them again. This detects a full disk or conflicting settings before
-    /// the node name is used up.
+    /// Writes the files without secrets and removes them again. This detects a full disk, conflicting settings or a
+    /// wrong address before the node name is used up.
     /// </summary>
     public async Task RehearseAsync(JoinToken token, string domain)
     {
@@ -104,7 +106,9 @@ internal sealed partial record MachineFiles
             },
             "\n"
         );
-        if (Load().Node.Bootstrap)
+        var config = Load();
+        RequireOwnAddress(config.Addresses.Bind);
+        if (config.Node.Bootstrap)
         {
             throw new CommandException(
                 $"Another file in {ConfigDir} sets bootstrap or bootstrap_expect = 1. Remove that setting, because "
@@ -113,6 +117,21 @@ internal sealed partial record MachineFiles
         }
 
         Delete();
+    }
+
+    // The list of network interfaces would omit usable addresses, such as 127.0.0.2.
+    private static void RequireOwnAddress(IPAddress address)
+    {
+        try
+        {
+            ListenSockets.Bind(new IPEndPoint(address, 0), SocketType.Dgram).Dispose();
+        }
+        catch (SocketException failure)
+        {
+            throw new CommandException(
+                $"The agent cannot listen on {address}: {SocketErrors.Describe(failure)}. Pass an address of this host in -bind."
+            );
+        }
     }
 
     /// <summary>

@@ -308,6 +308,20 @@ public sealed partial class MachineTests : IAsyncLifetime
             MachineTokens.ReadCount(MachineTokens.CreateJoinToken(ForServers, isServer, default, count), isServer)
         );
 
+    /// <summary>Bug: the last word counted, so a remark let a used-up join token admit more nodes.</summary>
+    [Theory]
+    [InlineData(" (used up)")]
+    [InlineData(", see ticket 500")]
+    public void Remark_does_not_change_the_maximum_number_of_joins(string remark)
+    {
+        var token = MachineTokens.CreateJoinToken(ForClients, isServer: false, default, count: 3);
+
+        Assert.Equal(
+            3,
+            MachineTokens.ReadCount(token with { Description = token.Description + remark }, isServer: false)
+        );
+    }
+
     [Fact]
     [FuzzTarget(typeof(JoinToken))]
     public void Broken_join_token_is_rejected()
