@@ -28,7 +28,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
 
     /// <summary>
     /// Set for <c>-once</c>. The first requests of blocking queries have a concurrency limit, and each query then waits
-    /// for <see cref="Resume"/>. The agent's connection limit therefore does not limit the number of queries.
+    /// for <see cref="Resume"/>. Only a query that still waits for its data, such as a missing key, keeps a connection.
     /// </summary>
     public bool FetchesOnce { get; init; }
 
