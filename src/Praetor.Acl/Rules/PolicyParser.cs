@@ -34,12 +34,39 @@ public static class PolicyParser
     /// rejected, because the second value could silently replace a deny. <see cref="TryParse"/> accepts such a key,
     /// because stored policies must keep working. A key may be repeated with the same value, which consul-k8s does.
     /// </summary>
-    public static string? ValidateNew(string text) =>
-        TryParse(text, out _, out var error)
-        && HclTree.TryRead(text, out var document, out _)
-        && FindRepeatedKey(document) is { } repeated
+    public static string? ValidateNew(string text)
+    {
+        if (!TryParse(text, out _, out var error) || !HclTree.TryRead(text, out var document, out _))
+        {
+            return error;
+        }
+
+        return FindRepeatedKey(document) is { } repeated
             ? $"{Unreadable}At {repeated.Position}: {repeated.Key}: set more than once, with different values"
-            : error;
+            : ValidateForConsul(text, document);
+    }
+
+    /// <summary>
+    /// Rejects the forms that Consul cannot parse, because a Consul agent could not resolve a token with such a policy.
+    /// </summary>
+    private static string? ValidateForConsul(string text, ObjectNode document)
+    {
+        if (text.StartsWith('\ufeff'))
+        {
+            return $"{Unreadable}At 1:1: illegal char: save the rules without a byte order mark";
+        }
+
+        var isJson = text.TrimStart().StartsWith('{');
+        return FirstError(
+            document.Entries.Where(static it => ParseKey(it.Key).Resource is { HasNames: true }),
+            entry => ReadStrictly(entry, labels => FirstError(labels.Entries, it => ReadStrictly(it, static _ => null)))
+        );
+
+        string? ReadStrictly(ObjectEntry entry, Func<ObjectNode, string?> read) =>
+            entry.Value is NullNode || (!isJson && entry.Value is ListNode { IsBlocks: false, Items.Count: > 0 })
+                ? NoBlock(entry)
+                : ReadBlocks(entry, read);
+    }
 
     // Not recursive: the value of an unknown key may be nested deeply.
     private static ObjectEntry? FindRepeatedKey(ObjectNode document)
@@ -75,9 +102,7 @@ public static class PolicyParser
 
     private static string? ReadEntry(ObjectEntry entry, List<Rule> rules)
     {
-        var isPrefix = entry.Key.EndsWith(PrefixSuffix, StringComparison.OrdinalIgnoreCase);
-        var kind = (isPrefix ? entry.Key[..^PrefixSuffix.Length] : entry.Key).ToLowerInvariant();
-        if (AclNames.ParseResource(kind) is not { } resource || resource == AclResource.Intention)
+        if (ParseKey(entry.Key) is not ({ } resource, var isPrefix))
         {
             return null;
         }
@@ -91,6 +116,14 @@ public static class PolicyParser
 
         string? ReadLabel(ObjectEntry label) =>
             ReadBlocks(label, body => ReadBody(new Rule(resource, label.Key, isPrefix, RuleLevel.Deny), body, rules));
+    }
+
+    /// <summary>The resource is null for a key that is ignored.</summary>
+    private static (AclResource? Resource, bool IsPrefix) ParseKey(string key)
+    {
+        var isPrefix = key.EndsWith(PrefixSuffix, StringComparison.OrdinalIgnoreCase);
+        var resource = AclNames.ParseResource((isPrefix ? key[..^PrefixSuffix.Length] : key).ToLowerInvariant());
+        return (resource == AclResource.Intention ? null : resource, isPrefix);
     }
 
     private static string? ReadSingle(AclResource resource, ValueNode value, List<Rule> rules)
@@ -120,9 +153,11 @@ public static class PolicyParser
             ObjectNode block => read(block),
             ListNode list => FirstError(list.Items, item => ReadBlocks(entry with { Value = item }, read)),
             NullNode => null,
-            _ =>
-                $"{Unreadable}At {entry.Position}: {entry.Key}: expected a block such as key \"name\" {{ policy = \"read\" }}",
+            _ => NoBlock(entry),
         };
+
+    private static string NoBlock(ObjectEntry entry) =>
+        $"{Unreadable}At {entry.Position}: {entry.Key}: expected a block such as key \"name\" {{ policy = \"read\" }}";
 
     private static string? ReadBody(Rule rule, ObjectNode body, List<Rule> rules)
     {

@@ -73,6 +73,26 @@ public sealed class PolicyParserTests
     [InlineData("{'key':{'a':{'policy':'deny'},'a':{'policy':'read'}},'key':{}}")]
     public void Blocks_may_repeat(string text) => Assert.Null(PolicyParser.ValidateNew(text.Replace('\'', '"')));
 
+    /// <summary>The expected results are those of Consul 1.7.3.</summary>
+    [Theory]
+    [InlineData("\ufeffacl = 'read'", false)]
+    [InlineData("key = [{a = {policy = 'read'}}]", false)]
+    [InlineData("key {a = [{policy = 'read'}]}", false)]
+    [InlineData("{'key':{'a':{'policy':'deny'}},'key':null}", false)]
+    [InlineData("{'key':{'a':null}}", false)]
+    [InlineData("key = {a = {policy = 'read'}}", true)]
+    [InlineData("key = []", true)]
+    [InlineData("other = [{a = 1}]", true)]
+    [InlineData("{'acl':null}", true)]
+    [InlineData("{'key':[{'a':[{'policy':'read'}]}]}", true)]
+    public void New_policy_needs_a_form_that_Consul_can_parse(string text, bool isValid)
+    {
+        text = text.Replace('\'', '"');
+
+        Assert.Equal(isValid, PolicyParser.ValidateNew(text) is null);
+        Assert.True(PolicyParser.TryParse(text, out _, out _));
+    }
+
     [Fact]
     public void Every_template_has_valid_rules() =>
         Assert.All(
