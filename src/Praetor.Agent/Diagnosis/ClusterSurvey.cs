@@ -181,14 +181,15 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             it.Status with
             {
                 Leader = it.Status.Address == best?.Leader,
-                Voter = voters.Contains(it.Status.Address) && !it.Server.IsReadReplica,
-                EntriesBehind = health.FirstOrDefault(server => server.Address == it.Status.Address)
+                Voter = IsVoter(it.Server, voters),
+                EntriesBehind = health.FirstOrDefault(server => server.ID == it.Server.Id)
                     is { Voter: true, Healthy: false } slow
                     ? health.Max(static server => server.LastIndex) - slow.LastIndex
                     : 0,
             }
         );
         var unknown = voters
+            .Select(static it => it.Address)
             .Except(responses.Select(static it => it.Status.Address))
             .Select(static address => new AgentStatus
             {
@@ -202,17 +203,24 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     }
 
     /// <summary>
-    /// Reads the voters' addresses. From a leader it also reads their health, because a server with a hanging disk
-    /// still responds. If the token may not read the Raft configuration, all peers count as voters.
+    /// Compares the ID too, if the voter has one, because a new server can have the address of a dead voter.
     /// </summary>
-    private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> ReadRaftPeersAtAsync(
+    internal static bool IsVoter(ServerMember server, IReadOnlyList<RaftServerEntry> voters) =>
+        !server.IsReadReplica
+        && voters.Any(it => it.Address == server.Address.Address && (it.ID.Length == 0 || it.ID == server.Id));
+
+    /// <summary>
+    /// Reads the voters. From a leader it also reads their health, because a server with a hanging disk still responds.
+    /// If the token may not read the Raft configuration, all peers count as voters, and have no ID.
+    /// </summary>
+    private async ValueTask<(IReadOnlyList<RaftServerEntry>, IReadOnlyList<ServerHealthEntry>)> ReadRaftPeersAtAsync(
         ServerResponse surveyed,
         string token,
         CancellationToken cancellationToken
     )
     {
         var request = new DCSpecificRequest { Datacenter = agent.Config.Node.Datacenter, Token = token };
-        var voters = (
+        IReadOnlyList<RaftServerEntry> voters = (
             await CallAsync(
                 surveyed.Server,
                 OperatorMethods.RaftGetConfiguration,
@@ -223,8 +231,8 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                 cancellationToken
             )
         ).TryGet(out var raft, out _)
-            ? [.. (raft.Servers ?? []).Where(static it => it.Voter).Select(static it => it.Address)]
-            : surveyed.Peers;
+            ? [.. (raft.Servers ?? []).Where(static it => it.Voter)]
+            : [.. surveyed.Peers.Select(static address => new RaftServerEntry { Address = address })];
         return
             surveyed.Leader == surveyed.Status.Address
             && (await CallAsync(surveyed.Server, OperatorMethods.ServerHealth, request, cancellationToken)).TryGet(
