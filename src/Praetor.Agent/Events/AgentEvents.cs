@@ -105,7 +105,10 @@ public sealed partial class AgentEvents(
         return result.Error is { } error ? error : it;
     }
 
-    /// <summary>The newest events whose filters match this agent, oldest first.</summary>
+    /// <summary>
+    /// The newest events whose filters match this agent, oldest first. As in Consul, the events of <c>exec</c> are
+    /// omitted. The agent keeps them only to run each job once.
+    /// </summary>
     /// <param name="isWanted">Selects the events to return.</param>
     /// <param name="knownIndex">
     /// Blocks while the events have this index (<see cref="EventIndex"/>). 0 does not block.
@@ -123,7 +126,10 @@ public sealed partial class AgentEvents(
         while (true)
         {
             var newest = _recent.Newest;
-            IReadOnlyList<UserEvent> wanted = [.. newest.Where(isWanted)];
+            IReadOnlyList<UserEvent> wanted =
+            [
+                .. newest.Where(it => it.Name != RemoteExecRequest.EventName && isWanted(it)),
+            ];
             var left = waitMax - seams.Time.GetElapsedTime(began);
             if (
                 knownIndex == 0

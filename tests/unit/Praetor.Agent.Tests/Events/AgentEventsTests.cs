@@ -235,6 +235,15 @@ public sealed class AgentEventsTests : IServerLink, IDisposable
             Assert.Empty(await ListAsync("deploy", 1, seconds: 600));
         });
 
+    [Fact]
+    public void Events_of_exec_are_not_listed()
+    {
+        Tell(new UserEvent { Name = "_rexec" });
+        Tell(new UserEvent { Name = "deploy" });
+
+        Assert.Equal(["deploy"], Names());
+    }
+
     [Theory]
     [InlineData("c783840b-cbb4-2959-c747-f169c854614f", 55298159267563542)] // recorded
     [InlineData("675911e0-4d14-253d-d8dc-f2bf44405694", 13800686630464680873)]
