@@ -57,8 +57,8 @@ internal sealed class AuthMethodFlags(GoFlagSet flags)
     ) =>
         method with
         {
-            DisplayName = _displayName.IsSet ? _displayName.Value : method.DisplayName,
-            Description = _description.IsSet ? _description.Value : method.Description,
+            DisplayName = _displayName.Value.Length > 0 ? _displayName.Value : method.DisplayName,
+            Description = _description.Value.Length > 0 ? _description.Value : method.Description,
             MaxTokenTtl = _ttl.Value != GoDuration.Zero ? _ttl.Value : method.MaxTokenTtl,
             TokenLocality = _locality.Value.Length > 0 ? _locality.Value : method.TokenLocality,
             Config =

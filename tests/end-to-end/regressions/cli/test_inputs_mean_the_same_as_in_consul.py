@@ -23,9 +23,10 @@ def test_empty_flags_and_prefixes(acl_agent):
 def test_empty_flags_keep_the_settings_of_an_auth_method(acl_agent):
     issue_certificate("issuer", "issuer", CA_EXTENSIONS)
     config = {"JWTValidationPubKeys": [run_openssl("pkey", "-in", "issuer.key", "-pubout")]}
-    kept = {"MaxTokenTTL": "1h0m0s", "TokenLocality": "global"}
+    kept = {"MaxTokenTTL": "1h0m0s", "TokenLocality": "global", "Description": "Builds", "DisplayName": "CI"}
     acl_agent.manage("PUT", "/v1/acl/auth-method", {"Name": "ci", "Type": "jwt", "Config": config, **kept})
-    result = acl_agent.run_root_cli("acl", "auth-method", "update", "-name=ci", "-max-token-ttl=0", "-token-locality=")
+    empty = ["-max-token-ttl=0", "-token-locality=", "-description=", "-display-name="]
+    result = acl_agent.run_root_cli("acl", "auth-method", "update", "-name=ci", *empty)
     assert result.returncode == 0 and kept.items() <= acl_agent.manage("GET", "/v1/acl/auth-method/ci").items()
 
 
