@@ -19,6 +19,9 @@ internal sealed class DebugCapture(
     Action<string> report
 )
 {
+    // A working agent finishes its profiles just after the duration. An agent that hangs must not prevent the archive.
+    private static readonly TimeSpan OvertimeMax = TimeSpan.FromSeconds(10);
+
     /// <summary>Captures the static data about the agent, its host and the members.</summary>
     public async Task RecordClusterDetailsAsync(CancellationToken cancellationToken)
     {
@@ -30,15 +33,17 @@ internal sealed class DebugCapture(
     /// <summary>Records logs, metrics and profiles for a while; ends early if it is interrupted.</summary>
     public async Task RecordEventsAsync(TimeSpan duration, TimeSpan interval, CancellationToken interrupted)
     {
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(interrupted);
+        using var overdue = new CancellationTokenSource(duration + OvertimeMax, time);
+        using var stopped = CancellationTokenSource.CreateLinkedTokenSource(interrupted, overdue.Token);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopped.Token);
         var seconds = ((long)duration.TotalSeconds).ToString(CultureInfo.InvariantCulture);
         await Task.WhenAll(
             // These two streams run until they are cancelled.
             RecordAsync("logs", "consul.log", "/v1/agent/monitor?loglevel=DEBUG", ended.Token),
             RecordAsync("metrics", "metrics.json", "/v1/agent/metrics/stream", ended.Token),
             // The agent finishes these two responses shortly after the duration.
-            RecordAsync("pprof", "profile.prof", $"/debug/pprof/profile?seconds={seconds}", interrupted),
-            RecordAsync("pprof", "trace.out", $"/debug/pprof/trace?seconds={seconds}", interrupted),
+            RecordAsync("pprof", "profile.prof", $"/debug/pprof/profile?seconds={seconds}", stopped.Token),
+            RecordAsync("pprof", "trace.out", $"/debug/pprof/trace?seconds={seconds}", stopped.Token),
             RecordIntervalsAsync()
         );
 
