@@ -55,9 +55,16 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         CancellationToken cancellationToken
     )
     {
+        var all = ListAddresses(found, question.Zone, type).ToList();
+        if (path.Count == 1 && all.Exists(it => it.Data is not null && ServiceAnswers.IsAddressFor(type, it.Type)))
+        {
+            // A response that has IP addresses names no host, so it must not wait for a recursor.
+            return found;
+        }
+
         // The response prefers the hosts that are resolved here, so choose them at random. A prepared query has ordered
         // its instances already.
-        var addresses = ListAddresses(found, question.Zone, type).Where(static it => it.HostName is not null).ToArray();
+        var addresses = all.Where(static it => it.HostName is not null).ToArray();
         if (question.Lookup is not Lookup.Query)
         {
             new Random(seed).Shuffle(addresses);

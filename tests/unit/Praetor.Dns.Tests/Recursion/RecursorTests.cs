@@ -5,6 +5,8 @@ using Praetor.Dns.Questions;
 using Praetor.Dns.Recursion;
 using Praetor.Dns.Tests.Fakes;
 using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+using Praetor.ServerCalls;
 using Praetor.TestKit.Clocks;
 using Xunit;
 
@@ -20,6 +22,7 @@ public sealed class RecursorTests
     private readonly TimerClock _clock = new();
     private readonly Recursors _recursors;
     private int _seed = 1;
+    private IServerLink? _link;
 
     public RecursorTests() => _recursors = new Recursors(Client.Seams with { Time = _clock });
 
@@ -164,6 +167,21 @@ public sealed class RecursorTests
         }
     }
 
+    /// <summary>Bug: a client agent, whose lookups are asynchronous, waited for hosts that it did not use.</summary>
+    [Fact]
+    public async Task Service_with_an_IP_address_needs_no_recursor_after_an_asynchronous_lookup()
+    {
+        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
+        _catalog.Add("a", "10.0.0.1", "mixed", 80);
+        _catalog.Add("b", "b.example.org", "mixed", 80);
+        _link = new DelayedLink(_catalog);
+
+        var response = Decoded.Read(await AskAsync("mixed.service.consul", RecordType.A, recursor));
+
+        Assert.EndsWith("10.0.0.1", Assert.Single(response.Answers), StringComparison.Ordinal);
+        Assert.Empty(recursor.Questions);
+    }
+
     [Fact]
     public async Task Queries_above_the_concurrency_limit_fail_at_once()
     {
@@ -196,7 +214,7 @@ public sealed class RecursorTests
         using var metrics = new DnsMetrics(meters: null, "alpha");
         var responder = new Responder(
             new Zones(settings),
-            _catalog,
+            _link ?? _catalog,
             _recursors,
             metrics,
             TimeProvider.System,
@@ -211,5 +229,18 @@ public sealed class RecursorTests
 
         var found = await beginning.Finding;
         return response[..responder.Finish(query, transport, found, response)];
+    }
+
+    private sealed class DelayedLink(IServerLink next) : IServerLink
+    {
+        public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+            RpcMethod<TRequest, TReply> method,
+            TRequest request,
+            CancellationToken cancellationToken
+        )
+        {
+            await Task.Yield();
+            return await next.CallAsync(method, request, cancellationToken);
+        }
     }
 }
