@@ -136,7 +136,7 @@ internal static class AutopilotRules
         return progress.LastContact is { } contact
             && contact.ToTimeSpan() - HeartbeatIntervalMax <= input.Config.LastContactThreshold.ToTimeSpan()
             && progress.LastTerm == leader.LastTerm
-            && progress.LastIndex + input.Config.MaxTrailingLogs >= leader.LastIndex;
+            && leader.LastIndex - Math.Min(progress.LastIndex, leader.LastIndex) <= input.Config.MaxTrailingLogs;
     }
 
     /// <summary>

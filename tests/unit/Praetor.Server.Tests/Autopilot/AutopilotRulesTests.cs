@@ -58,6 +58,15 @@ public sealed class AutopilotRulesTests
         Assert.True(health.Servers[1].IsHealthy);
     }
 
+    /// <summary>Bug: the sum of the limit and the last index overflowed, and every server was unhealthy.</summary>
+    [Fact]
+    public void Servers_are_healthy_with_the_largest_MaxTrailingLogs()
+    {
+        var input = Input(3) with { Config = Config with { MaxTrailingLogs = ulong.MaxValue } };
+
+        Assert.True(AutopilotRules.Health(input, before: null).IsHealthy);
+    }
+
     [Fact]
     public void Unresponsive_server_is_unhealthy_and_keeps_its_last_known_progress()
     {
