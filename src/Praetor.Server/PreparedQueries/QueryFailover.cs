@@ -102,7 +102,11 @@ internal sealed partial class QueryFailover(
             new PreparedQueryExecuteRemoteRequest
             {
                 Datacenter = datacenter,
-                Query = query,
+                // The target is the datacenter's own instances, and not its imports from a peer of the same name.
+                Query = query with
+                {
+                    Service = query.Service with { Peer = "" },
+                },
                 Limit = request.Limit,
                 Connect = request.Connect,
                 Token = token,

@@ -98,6 +98,33 @@ public sealed class PreparedQueryEndpointTests
         Assert.All(elsewhere.Asked, static request => Assert.Equal(5, request.Limit));
     }
 
+    /// <summary>Bug: the other datacenter searched its imports from a peer of the same name.</summary>
+    [Fact]
+    public async Task Query_for_a_peer_fails_over_to_the_own_instances_of_a_datacenter()
+    {
+        var network = new SilentTransport(new IPEndPoint(IPAddress.Loopback, 8302));
+        var wan = CreatePool("alpha.dc1", network);
+        var elsewhere = new OtherDatacenters();
+        await using var server = await RunningServer.StartAsync(CreatePool("alpha", null), wan, remote: elsewhere);
+        network.Deliver(MemberPackets.Alive("gamma.dc3", "127.0.0.3", RunningServer.Tags("dc3"), 1));
+        while (wan.View.Members.Length < 2)
+        {
+            await Task.Delay(10, TestContext.Current.CancellationToken);
+        }
+
+        var service = new ServiceQuery
+        {
+            Service = "db",
+            Peer = "east",
+            Failover = new QueryFailoverOptions { Datacenters = ["dc3"] },
+        };
+        await ApplyAsync(server, PreparedQueryOp.Create, Query("q") with { Service = service });
+
+        await server.CallAsync(PreparedQueryMethods.Execute, new PreparedQueryExecuteRequest { QueryIDOrName = "q" });
+
+        Assert.Equal("", Assert.Single(elsewhere.Asked).Query.Service.Peer);
+    }
+
     [Fact]
     public async Task The_leader_does_not_propose_a_template_that_is_too_large()
     {
