@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
 using Praetor.Model.Versions;
 using Praetor.Server.ExternalChecks;
@@ -39,8 +40,23 @@ internal static class DowngradeHandler
             Obstacles =
             [
                 .. VersionObstacles.In(view, level),
+                .. ListUnnamedSessionChecks(view, level),
                 .. ExternalCatalog.ListDowngradeObstacles(view),
                 .. UnenforcedRules.In(view, settings.Acl, level),
             ],
+        };
+
+    /// <summary>
+    /// An older Consul stores a session check without <c>SessionName</c> completely, so the version gate ignores the
+    /// record. But that Consul would disagree with Praetor about the sessions of the node.
+    /// </summary>
+    private static IEnumerable<DowngradeObstacle> ListUnnamedSessionChecks(StateView view, FeatureLevel level) =>
+        from check in view.ChecksInState(watch: null, HealthStatus.Any, peer: "").Value
+        where level < FeatureLevel.Consul122 && check is { Type: "session", Definition.SessionName: "" }
+        select new DowngradeObstacle
+        {
+            Kind = "check",
+            Name = $"{check.Node}/{check.CheckID}",
+            Uses = "the type session; Consul and Praetor could disagree about who holds a lock",
         };
 }

@@ -92,6 +92,22 @@ public sealed class NewerCatalogFieldsTests
     }
 
     [Theory]
+    [InlineData("1.19.2", "n/alive")]
+    [InlineData("1.22.1", null)]
+    public async Task Downgrade_report_lists_a_session_check_without_a_name_before_Consul_1_22(
+        string release,
+        string? name
+    )
+    {
+        await using var server = await RunningServer.StartAsync();
+        await server.CallAsync(CatalogMethods.Register, OnNode with { Check = Alive with { Definition = new() } });
+
+        var report = await server.CallAsync(VerificationMethods.DowngradeReport, new() { ConsulRelease = release });
+
+        Assert.Equal(name, report.Obstacles?.SingleOrDefault()?.Name);
+    }
+
+    [Theory]
     [InlineData(false, 0, 2)]
     [InlineData(true, 80, null)]
     public void Import_keeps_named_ports_unless_a_Consul_server_is_a_member(bool hasConsulServer, int port, int? count)
