@@ -71,8 +71,8 @@ public static class AgentConfigLoader
     /// its listeners and pools.
     /// </summary>
     /// <remarks>
-    /// As in Consul, an automatic reload keeps the verification of TLS as it is. A file that was emptied by accident
-    /// would otherwise admit clients without a certificate.
+    /// Unlike in Consul, an automatic reload keeps the verification of TLS as it is. A file that was emptied by
+    /// accident would otherwise admit clients without a certificate.
     /// </remarks>
     public static ConfigOutcome Reloaded(
         AgentConfig running,
