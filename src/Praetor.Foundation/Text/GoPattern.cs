@@ -10,9 +10,6 @@ namespace Praetor.Foundation.Text;
 /// </remarks>
 public sealed class GoPattern
 {
-    /// <summary>The limit for <see cref="Work"/>. A rejected expression may have cost this much too.</summary>
-    public const int WorkMax = Re2Cursor.WorkMax;
-
     private readonly Re2Program _program;
 
     private GoPattern(Re2Program program) => _program = program;
@@ -32,9 +29,13 @@ public sealed class GoPattern
     public int Work => _program.Work;
 
     /// <summary>Compiles an expression, or reports Go's error message.</summary>
-    public static bool TryRead(string text, [NotNullWhen(true)] out GoPattern? pattern, out string error)
+    public static bool TryRead(string text, [NotNullWhen(true)] out GoPattern? pattern, out string error) =>
+        TryRead(text, out pattern, out error, out _);
+
+    /// <summary>Also reports the cost of parsing, which a rejected expression has too.</summary>
+    public static bool TryRead(string text, [NotNullWhen(true)] out GoPattern? pattern, out string error, out int work)
     {
-        var (program, fault) = Re2Syntax.Read(text);
+        (var program, var fault, work) = Re2Syntax.Read(text);
         pattern = program is null ? null : new GoPattern(program);
         error = pattern is null ? $"error parsing regexp: {fault}" : "";
         return pattern is not null;
@@ -42,7 +43,7 @@ public sealed class GoPattern
 
     /// <summary>Whether an expression exceeds Praetor's size limits, which are lower than Go's.</summary>
     public static bool IsTooLarge(string text) =>
-        Re2Syntax.Read(text) is (null, { } fault) && fault.StartsWith(Re2Cursor.TooLarge, StringComparison.Ordinal);
+        Re2Syntax.Read(text) is (null, { } fault, _) && fault.StartsWith(Re2Cursor.TooLarge, StringComparison.Ordinal);
 
     /// <summary>
     /// Searches the text without a work limit. Use it only for short texts or texts from the operator.

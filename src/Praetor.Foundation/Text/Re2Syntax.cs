@@ -39,14 +39,15 @@ internal sealed class Re2Syntax
 
     private Re2Syntax(string text) => _cursor = new Re2Cursor(text);
 
-    /// <summary>Returns the compiled program or an error message.</summary>
-    public static (Re2Program? Program, string? Fault) Read(string text)
+    /// <summary>Returns the compiled program or an error message, and the cost of parsing.</summary>
+    public static (Re2Program? Program, string? Fault, int Work) Read(string text)
     {
         var syntax = new Re2Syntax(text);
         syntax.ReadAll();
+        var work = syntax._cursor.Work;
         return syntax._cursor.Fault is { } fault
-            ? (null, fault)
-            : (syntax._writer.Finished(syntax._groups, syntax._cursor.Work), null);
+            ? (null, fault, work)
+            : (syntax._writer.Finished(syntax._groups, work), null, work);
     }
 
     private void ReadAll()

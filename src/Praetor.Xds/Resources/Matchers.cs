@@ -19,13 +19,14 @@ internal static class Matchers
     /// <exception cref="RenderException">The expression is invalid, or parsing it exceeds the budget.</exception>
     public static RegexMatcher UsersPattern(string regex, RenderBudget budget)
     {
-        if (!GoPattern.TryRead(regex, out var pattern, out var fault))
+        if (!GoPattern.TryRead(regex, out _, out var fault, out var work))
         {
-            budget.Spend(GoPattern.WorkMax);
+            // The error may quote the whole expression.
+            budget.Spend(work + regex.Length);
             throw new RenderException(fault);
         }
 
-        budget.Charge(pattern.Work);
+        budget.Charge(work);
         return Pattern(regex);
     }
 

@@ -69,6 +69,37 @@ public sealed class RbacRulesTests
         }
     }
 
+    /// <summary>Bug: each invalid expression was charged the highest cost, which used up the budget.</summary>
+    [Fact]
+    public void Invalid_expressions_of_many_sources_do_not_deny_another_source()
+    {
+        List<Intention> intentions =
+        [
+            .. Enumerable.Range(0, 100).Select(it => Allowing($"bad{it}", "/(?!x).*")),
+            Allowing("good", "/a.*"),
+        ];
+
+        var rules = new Rendering<RBAC>(context =>
+            new RbacRules(context, "", new Dictionary<string, string>()).Build(intentions, Patterned)
+        ).In(false);
+
+        Assert.Contains("svc/good", $"{Assert.Single(rules.Policies.Values)}", StringComparison.Ordinal);
+
+        static Intention Allowing(string source, string pattern) =>
+            new()
+            {
+                SourceName = source,
+                Permissions =
+                [
+                    new()
+                    {
+                        Action = "allow",
+                        Http = new() { PathRegex = pattern },
+                    },
+                ],
+            };
+    }
+
     /// <summary>Bug: behind Envoy a peer passed as any service, and as the gateway whose header is believed.</summary>
     [Theory]
     [InlineData(false, "spiffe://td.consul/ns/default/dc/dc1/svc/web")]

@@ -60,7 +60,8 @@ public sealed class RenderCostTests
     [Fact]
     public void Invalid_expressions_count_against_the_render_budget()
     {
-        var routes = Listed(100, _ => "{'PathRegex':'(','RequestsPerSecond':1}");
+        var costly = "(?i)" + string.Concat(Enumerable.Repeat(@"\\pL", 30));
+        var routes = Listed(100, _ => "{'PathRegex':'" + costly + "(','RequestsPerSecond':1}");
         var defaults = Json<ServiceDefaults>(
             "{'Name':'web','RateLimits':{'InstanceLevel':{'Routes':[" + routes + "]}}}"
         );
