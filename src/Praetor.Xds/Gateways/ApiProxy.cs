@@ -79,7 +79,7 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
         {
             var manager = _style.Http(context, statPrefix, protocol, filters);
             ListenerStyle.Normalize(manager, mesh);
-            manager.MaxRequestHeadersKb = headersMax;
+            manager.MaxRequestHeadersKb = headersMax ?? _style.HeadersKiB;
             return _style.WithRoutesNamed(manager, configuration.Name);
         }
     }

@@ -127,7 +127,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
                 {
                     ServerNames = { ListNames(cluster.Name, context.AgentSettings, peers, roots) },
                 },
-                Filters = { BuildFilters(context, protocol, (identity.Mesh, peers), route, resources) },
+                Filters = { BuildFilters(context, protocol, (identity.Mesh, peers, defaults), route, resources) },
                 TransportSocket = identity.Incoming(Protocols.Tcp, peers),
             };
             context.Budget.Charge(chain.CalculateSize());
@@ -164,12 +164,12 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
     private Filter[] BuildFilters(
         RenderContext context,
         string protocol,
-        (MeshConfig Mesh, TrustedPeers Peers) rules,
+        (MeshConfig Mesh, TrustedPeers Peers, ServiceDefaults? Defaults) rules,
         Route route,
         ResourceSet resources
     )
     {
-        var (mesh, peers) = rules;
+        var (mesh, peers, defaults) = rules;
         var (name, statPrefix) = (
             route.Route_.Cluster,
             $"upstream.{Service}.default.default.{context.AgentSettings.Datacenter}"
@@ -189,6 +189,11 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             protocol,
             Known(context.Read(new RequestIntentions(Service, peers)))
         );
+        if (defaults?.MaxRequestHeadersKB is > 0 and <= ListenerStyle.HeadersKiBMax and var headersMax)
+        {
+            manager.MaxRequestHeadersKb = headersMax;
+        }
+
         ListenerStyle.Normalize(manager, mesh);
         if (mesh.Http?.SanitizeXForwardedClientCert != true)
         {

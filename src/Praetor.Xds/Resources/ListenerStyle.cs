@@ -27,8 +27,8 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     public const string HttpManagerName = "envoy.filters.network.http_connection_manager";
     public const string RouterName = "envoy.filters.http.router";
 
-    // Envoy's limit.
-    private const int HeadersKiBMax = 8192;
+    /// <summary>Envoy rejects a listener with a higher limit.</summary>
+    public const int HeadersKiBMax = 8192;
 
     /// <summary>The setting <c>max_request_headers_kb</c>; null for Envoy's default.</summary>
     public uint? HeadersKiB { get; init; }

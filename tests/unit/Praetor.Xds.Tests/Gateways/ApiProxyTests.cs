@@ -183,6 +183,18 @@ public sealed class ApiProxyTests
         Assert.Equal(96u, UnpackManager(gateway.Listeners[0].FilterChains[0]).MaxRequestHeadersKb);
     }
 
+    [Theory]
+    [InlineData("'Hostname':''", 80u)]
+    [InlineData("'MaxRequestHeadersKB':96", 96u)]
+    public void Header_limit_of_the_proxy_applies_unless_the_listener_has_its_own(string listener, uint expected)
+    {
+        var config = new Dictionary<string, object?> { ["max_request_headers_kb"] = 80L };
+
+        var gateway = new RenderedGateway(ServiceKinds.ApiGateway, BuildNodes(listener, ToA), config: config);
+
+        Assert.Equal(expected, UnpackManager(gateway.Listeners[0].FilterChains[0]).MaxRequestHeadersKb);
+    }
+
     [Fact]
     public void Splitter_of_a_service_is_flattened_into_the_rule()
     {
@@ -245,7 +257,10 @@ public sealed class ApiProxyTests
     /// <summary>
     /// One route at one listener. In both texts, <c>JWT p</c> stands for a policy of the provider <c>p</c>.
     /// </summary>
-    private static RenderedGateway Render(string listener, string rules, params ConfigEntry[] more)
+    private static RenderedGateway Render(string listener, string rules, params ConfigEntry[] more) =>
+        new(ServiceKinds.ApiGateway, BuildNodes(listener, rules, more));
+
+    private static GivenNodes BuildNodes(string listener, string rules, params ConfigEntry[] more)
     {
         var gateway = Decode<ApiGateway>(
             $$"""{'Name':'gw','Listeners':[{'Name':'l','Port':80,'Protocol':'http',{{listener}} }]}"""
@@ -269,7 +284,7 @@ public sealed class ApiProxyTests
             ),
             .. more,
         ];
-        return new RenderedGateway(ServiceKinds.ApiGateway, new(entries));
+        return new(entries);
 
         static T Decode<T>(string text)
             where T : IJsonRecord<T> =>

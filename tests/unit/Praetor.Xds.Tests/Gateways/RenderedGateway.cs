@@ -16,7 +16,12 @@ namespace Praetor.Xds.Tests.Gateways;
 /// <summary>The decoded resources and the notes of the gateway <c>gw</c>.</summary>
 internal sealed class RenderedGateway(NodeState state)
 {
-    public RenderedGateway(string kind, GivenNodes keys, string meshGatewayMode = "")
+    public RenderedGateway(
+        string kind,
+        GivenNodes keys,
+        string meshGatewayMode = "",
+        IReadOnlyDictionary<string, object?>? config = null
+    )
         : this(
             keys.ResolveState(
                 new ProxyResources(
@@ -27,7 +32,11 @@ internal sealed class RenderedGateway(NodeState state)
                             ID = "gw",
                             Service = "gw",
                             Port = 8443,
-                            Proxy = new() { MeshGateway = new() { Mode = meshGatewayMode } },
+                            Proxy = new()
+                            {
+                                MeshGateway = new() { Mode = meshGatewayMode },
+                                Config = config,
+                            },
                         }
                     )
                 )

@@ -51,6 +51,24 @@ public sealed class TerminatingProxyTests
         Assert.Equal([$"a{Ending}", $"v.a{Ending}"], ListNames(gateway));
     }
 
+    [Theory]
+    [InlineData(96, 96u)]
+    [InlineData(0, null)]
+    [InlineData(9000, null)]
+    public void Header_limit_of_a_service_applies_only_to_that_service(int limit, uint? expected)
+    {
+        var defaults = Entry<ServiceDefaults>(
+            ConfigEntryKinds.ServiceDefaults,
+            $"{{'Name':'a','MaxRequestHeadersKB':{limit}}}"
+        );
+
+        var gateway = new RenderedGateway(Kind, new([AllHttp, defaults]) { Links = Links("a", "b") });
+
+        var chains = Assert.Single(gateway.Listeners).FilterChains;
+        Assert.Equal(expected, UnpackManager(chains[0]).MaxRequestHeadersKb);
+        Assert.Null(UnpackManager(chains[1]).MaxRequestHeadersKb);
+    }
+
     [Fact]
     public void Paths_are_normalized_and_no_handshake_bypasses_the_intentions()
     {
