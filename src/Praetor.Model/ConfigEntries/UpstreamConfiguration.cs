@@ -40,9 +40,7 @@ public sealed partial record UpstreamConfiguration
                 : upstream.Fault();
             if (fault is not null)
             {
-                // Consul writes the partition and the namespace before the name, with colons between them; both are
-                // empty.
-                yield return $"error in upstream override for :{upstream.Name}:{upstream.Peer} {fault}";
+                yield return $"error in upstream override for {upstream.Name}:{upstream.Peer}: {fault}";
             }
         }
 

@@ -38,6 +38,10 @@ public sealed class ConfigEntryTextTests
         "1 error occurred:\n\t* error in upstream override for :: Name is required\n\n"
     )]
     [InlineData(
+        """{"Kind":"service-defaults","Name":"a","UpstreamConfig":{"Overrides":[{"Name":"*"}]}}""",
+        "1 error occurred:\n\t* error in upstream override for *:: Wildcard name is not supported\n\n"
+    )]
+    [InlineData(
         """{"Kind":"service-defaults","Name":"a","UpstreamConfig":{"Defaults":{"Name":"x"}}}""",
         "1 error occurred:\n\t* error in upstream defaults: Name must be empty\n\n"
     )]
