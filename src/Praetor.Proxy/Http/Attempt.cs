@@ -205,7 +205,14 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
     {
         if (Response.StatusCode < 300 && exchange.FinishSendingAsync() is { IsCompleted: false } sending)
         {
-            await Response.CompleteAsync();
+            // The feature that wraps a ResponseBody does not pass the completion on to Kestrel.
+            var body = _call.Context.Features.GetRequiredFeature<IHttpResponseBodyFeature>();
+            while (body is StreamResponseBodyFeature { PriorFeature: { } prior })
+            {
+                body = prior;
+            }
+
+            await body.CompleteAsync();
             await sending;
         }
     }

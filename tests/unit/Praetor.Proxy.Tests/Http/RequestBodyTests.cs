@@ -75,6 +75,26 @@ public sealed class RequestBodyTests
         Assert.Equal((200, 2), (status, uploads));
     }
 
+    /// <summary>Bug: with an access log, the client got the last chunk only after the end of its upload.</summary>
+    [Fact]
+    public async Task Early_response_is_completed_during_the_upload_although_an_access_log_counts_it()
+    {
+        const string Log = """
+            'accessLog':[{'name':'log','typedConfig':{
+              '@type':'type.googleapis.com/envoy.extensions.access_loggers.file.v3.FileAccessLog','path':'/dev/null'}}]
+            """;
+        await using var proxy = await TestProxy.StartAsync(
+            ProxyConfig.HttpSidecar().With("HttpConnectionManager", Log)
+        );
+        proxy.Application.Respond = static _ =>
+            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n";
+        var client = await proxy.ConnectAsAsync("api");
+
+        var status = await client.SendAsync("POST / HTTP/1.1\r\nHost: web\r\nContent-Length: 10\r\n\r\nhalf");
+
+        Assert.Equal((200, "2\r\nok\r\n0\r\n\r\n"), (status, await client.ReadChunksAsync()));
+    }
+
     private static FilterChainTable BuildChain()
     {
         var tables = new TestTables().Tables;

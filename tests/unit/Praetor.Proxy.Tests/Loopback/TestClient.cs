@@ -77,6 +77,14 @@ internal sealed class TestClient : IDisposable
         }
     }
 
+    /// <summary>Reads the chunked body of the last response with its framing, up to the first empty line.</summary>
+    public async Task<string> ReadChunksAsync()
+    {
+        var chunks = new StringBuilder();
+        await HttpHead.ReadAsync(_stream, chunks).WithinDeadline("the end of a chunked response");
+        return chunks.ToString();
+    }
+
     /// <summary>Sends one request with HTTP/2, and closes the connection.</summary>
     public async Task<int> GetWithHttp2Async(string path)
     {
