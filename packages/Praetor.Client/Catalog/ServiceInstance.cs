@@ -22,5 +22,5 @@ public sealed partial class ServiceInstance
     private bool IsDerived(KeyValuePair<string, ServiceAddress> tagged) =>
         tagged.Key is "lan_ipv4" or "wan_ipv4" or "lan_ipv6" or "wan_ipv6"
         && (tagged.Value.Address, tagged.Value.Port)
-            == (Address, Ports?.FirstOrDefault(static it => it.Default)?.Port ?? Port);
+            == (Address, Ports?.FirstOrDefault(static it => it.Default is true)?.Port ?? Port);
 }
