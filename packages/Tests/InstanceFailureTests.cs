@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Praetor.Packages.Tests;
 
@@ -128,6 +129,25 @@ public sealed class InstanceFailureTests(AgentProcess agent) : ApplicationTests(
                 "/cancellation" => Task.WhenAll(call!.CancelAsync(), Gateway.HangAsync(context)),
                 _ => context.Response.WriteAsync($"{context.Connection.LocalPort}"),
             };
+    }
+
+    [Fact]
+    public async Task No_call_fails_although_most_instances_have_crashed()
+    {
+        await using var working = await ServeAsync(Gateway.Respond(200, ""));
+        var crashed = Enumerable.Range(1, 9).Select(port => new Uri($"http://127.0.0.1:{port}"));
+        await RegisterAsync("decimated", [new Uri(working.Urls.Single()), .. crashed]);
+        await using var caller = await StartCallerAsync(it =>
+            it.Services.AddPraetorClient(options => options.TimeProvider = new FakeTimeProvider())
+        );
+
+        // These calls can fail, because the client does not know the crashed instances yet.
+        for (var call = 0; call < 100; call++)
+        {
+            await Record.ExceptionAsync(() => GetAsync(caller, "http://decimated"));
+        }
+
+        Assert.Empty(await Traffic.SendAsync(GetClient(caller), "http://decimated", 20));
     }
 
     [Fact]

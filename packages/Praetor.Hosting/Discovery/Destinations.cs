@@ -56,11 +56,12 @@ internal sealed class Destinations(Destination[] all, string problem, RecentFail
         {
             candidates = Prefer(candidates, it => it.Address != tried[^1]);
             candidates = Prefer(candidates, it => !tried.Contains(it.Address));
+
+            // A request has few attempts, which must be enough even if most instances have crashed.
+            candidates = Prefer(candidates, static it => !it.Record.IsUnreachable);
         }
 
-        candidates = Prefer(candidates, static it => !it.Record.IsUnreachable);
-        candidates = Prefer(candidates, static it => !it.Record.IsSilent);
-        candidates = ExcludeFailing(candidates);
+        candidates = ExcludeSuspects(candidates);
 
         return _hasWeights ? ChooseByWeight(candidates) : ChooseInTurn(candidates, isRetry: tried.Length > 0);
     }
@@ -71,28 +72,46 @@ internal sealed class Destinations(Destination[] all, string problem, RecentFail
             : candidates;
 
     /// <summary>
-    /// Excludes at most half of the candidates, namely those that have failed last. All instances can fail together,
-    /// for example with their database. Without the limit, the first instance to recover would get all requests.
+    /// Excludes at most half of the candidates. All instances can fail together, for example with their database, and
+    /// idle streams can make all of them silent. Without the limit, one instance would then get all requests.
     /// </summary>
-    private static Candidate[] ExcludeFailing(Candidate[] candidates)
+    private static Candidate[] ExcludeSuspects(Candidate[] candidates)
     {
-        if (!Array.Exists(candidates, static it => it.Record.IsFailing))
+        if (!Array.Exists(candidates, IsSuspect))
         {
             return candidates;
         }
 
+        // Silence is the weakest evidence. Ranking it by the open requests spreads new streams evenly.
         var excluded = candidates
-            .Where(static it => it.Record.IsFailing)
-            .OrderByDescending(static it => it.Record.FailedAt)
+            .Where(IsSuspect)
+            .OrderByDescending(static it => it.Record.IsUnreachable)
+            .ThenByDescending(static it => it.Record.IsFailing ? it.Record.FailedAt : long.MinValue)
+            .ThenByDescending(static it => it.Record.Pending)
             .Take(candidates.Length / 2);
         return [.. candidates.Except(excluded)];
     }
 
-    // A retry does not advance the counter. Otherwise, the next request would start at the failing instance again.
+    private static bool IsSuspect(Candidate candidate) => candidate.Record.IsFailing || candidate.Record.IsSilent;
+
     private Candidate ChooseInTurn(Candidate[] candidates, bool isRetry)
     {
-        var number = isRetry ? (uint)Random.Shared.Next() : Interlocked.Increment(ref _requests);
-        return candidates[number % candidates.Length];
+        // A retry does not advance the counter. Otherwise, the next request would start at the failing instance again.
+        if (isRetry)
+        {
+            return candidates[Random.Shared.Next(candidates.Length)];
+        }
+
+        // The counter runs over all instances, of which at least half are candidates. As an index into the candidates,
+        // it could miss one instance every time while two others are excluded alternately.
+        while (true)
+        {
+            var next = _candidates[Interlocked.Increment(ref _requests) % _candidates.Length];
+            if (candidates.Length == _candidates.Length || candidates.Contains(next))
+            {
+                return next;
+            }
+        }
     }
 
     private static Candidate ChooseByWeight(Candidate[] candidates)

@@ -130,7 +130,7 @@ internal sealed partial class DiscoveryHandler(
                     ? Direct.Send(request, cancellationToken)
                     : await Direct.SendAsync(request, cancellationToken).ConfigureAwait(false);
 #pragma warning restore VSTHRD103
-                outcome = (int)response.StatusCode >= 500 ? RequestOutcome.ServerError : RequestOutcome.Success;
+                outcome = IsServerError(response) ? RequestOutcome.ServerError : RequestOutcome.Success;
                 return response;
             }
             // After a redirect, the instance has processed the request, and the failure belongs to another URL.
@@ -154,6 +154,17 @@ internal sealed partial class DiscoveryHandler(
             bool IsSameRequest() => ReferenceEquals(request.RequestUri, sent);
         }
     }
+
+    /// <summary>
+    /// gRPC reports a failed call with status 200. The codes are those that google.rpc.Code maps to a 5xx status: UNKNOWN,
+    /// DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. A code in the trailers arrives too late.
+    /// </summary>
+    private static bool IsServerError(HttpResponseMessage response) =>
+        (int)response.StatusCode >= 500
+        || (
+            response.Headers.NonValidated.TryGetValues("grpc-status", out var code)
+            && code.ToString() is "2" or "4" or "12" or "13" or "14" or "15"
+        );
 
     private bool UsesServiceName(Uri address) =>
         options.UseServiceNameAsHost

@@ -3,10 +3,10 @@ namespace Praetor.Hosting;
 /// <summary>What a request says about the instance that it was sent to.</summary>
 internal enum RequestOutcome
 {
-    /// <summary>The instance responded with a status below 500.</summary>
+    /// <summary>The instance responded, and did not report a failure of its own.</summary>
     Success,
 
-    /// <summary>The instance responded with a 5xx status.</summary>
+    /// <summary>The instance responded with a 5xx status, or with the gRPC equivalent.</summary>
     ServerError,
 
     /// <summary>The connection could not be opened, or it broke.</summary>
@@ -32,6 +32,7 @@ internal sealed class InstanceRecord(TimeProvider time)
     private long _failedAt;
     private volatile bool _hasLostConnection;
     private int _pending;
+    private long _requestedAt;
 
     // The time of the last response, or of the request that ended an idle time.
     private long _silentSince = time.GetTimestamp();
@@ -45,10 +46,19 @@ internal sealed class InstanceRecord(TimeProvider time)
 
     public long FailedAt => Volatile.Read(ref _failedAt);
 
-    /// <summary>A frozen instance would otherwise collect requests until the first of them times out.</summary>
-    public bool IsSilent => Volatile.Read(ref _pending) >= UnansweredMax && Silence >= SilenceMax;
+    /// <summary>The number of requests that wait for the headers of their response.</summary>
+    public int Pending => Volatile.Read(ref _pending);
 
-    public bool IsIdle => Volatile.Read(ref _pending) == 0 && !IsFailing && Silence > 6 * AvoidanceTime;
+    /// <summary>
+    /// A frozen instance would otherwise collect requests until the first of them times out. A healthy instance with idle
+    /// streams looks the same, so the property turns false a second after the last request, which allows a trial request.
+    /// </summary>
+    public bool IsSilent =>
+        Pending >= UnansweredMax
+        && Silence >= SilenceMax
+        && time.GetElapsedTime(Volatile.Read(ref _requestedAt)) < SilenceMax;
+
+    public bool IsIdle => Pending == 0 && !IsFailing && Silence > 6 * AvoidanceTime;
 
     private TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _silentSince));
 
@@ -56,7 +66,8 @@ internal sealed class InstanceRecord(TimeProvider time)
     {
         lock (_gate)
         {
-            _silentSince = _pending++ == 0 ? time.GetTimestamp() : _silentSince;
+            _requestedAt = time.GetTimestamp();
+            _silentSince = _pending++ == 0 ? _requestedAt : _silentSince;
         }
     }
 
