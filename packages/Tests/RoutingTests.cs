@@ -207,6 +207,8 @@ public sealed class RoutingTests(AgentProcess agent) : ApplicationTests(agent)
     [InlineData("http://named.service.consul.")]
     [InlineData("http://named.service.dc1.consul")]
     [InlineData("http://v2.named.service.dc1.dc.consul")]
+    [InlineData("http://_named._tcp.service.consul")]
+    [InlineData("http://_named._v2.service.dc1.consul.")]
     [InlineData("http://nearest.query.consul")]
     public async Task Names_of_the_dns_interface_are_resolved_also_by_the_synchronous_send(string url)
     {

@@ -171,7 +171,8 @@ internal sealed partial class DiscoveryHandler(
         ?? address is { Scheme: "https" or "wss", HostNameType: UriHostNameType.IPv4 or UriHostNameType.IPv6 };
 
     // No certificate has the name _v2.orders.
-    private static string WithoutTag(string host) => host.StartsWith('_') ? host[(host.IndexOf('.') + 1)..] : host;
+    private static string WithoutTag(string host) =>
+        ServiceName.TranslateSrvName(host) ?? (host.StartsWith('_') ? host[(host.IndexOf('.') + 1)..] : host);
 
     [LoggerMessage(EventId = 7, Message = "A request has failed. {Problem}")]
     private static partial void LogRequestFailed(ILogger logger, LogLevel level, string problem);

@@ -57,7 +57,12 @@ internal sealed partial class EndpointProviderFactory : IServiceEndpointProvider
 
     private IServiceEndpointProvider? Create(ServiceEndpointQuery query)
     {
-        if (ServiceName.Parse(query.ServiceName, out var tag) is not { } service)
+        // Microsoft's parser takes a first label with an underscore for the name of an endpoint.
+        var endpoint = query.EndpointName is [_, ..] named ? named : null;
+        var translated = ServiceName.TranslateSrvName(
+            endpoint is null ? query.ServiceName : $"_{endpoint}.{query.ServiceName}"
+        );
+        if (ServiceName.Parse(translated ?? query.ServiceName, out var tag) is not { } service)
         {
             return null;
         }
@@ -78,7 +83,7 @@ internal sealed partial class EndpointProviderFactory : IServiceEndpointProvider
             return null;
         }
 
-        var selection = new EndpointSelection(query.IncludedSchemes, query.EndpointName is [_, ..] named ? named : tag);
+        var selection = new EndpointSelection(query.IncludedSchemes, translated is null ? endpoint ?? tag : tag);
         return new CatalogEndpointProvider(service, selection, _reader, _failures, _logger);
     }
 

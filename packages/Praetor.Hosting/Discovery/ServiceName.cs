@@ -26,6 +26,13 @@ internal sealed partial record ServiceName(string Name, string? Datacenter, bool
         string? Optional(string group) => groups[group].Success ? groups[group].Value : null;
     }
 
+    /// <summary>
+    /// Translates the form of RFC 2782, <c>_NAME._TAG.service…</c>, to <c>TAG.NAME.service…</c>. As in DNS, the tag
+    /// <c>tcp</c> selects all instances. Returns null for any other host.
+    /// </summary>
+    public static string? TranslateSrvName(string host) =>
+        SrvForm().Match(host) is { Success: true } match ? match.Result("${tag}${name}${rest}") : null;
+
     public override string ToString() =>
         $"the {(IsPreparedQuery ? "prepared query" : "service")} '{Name}'{(Datacenter is null ? "" : $" in {Datacenter}")}"
         + (Peer is null ? "" : $" of the peer {Peer}");
@@ -35,4 +42,7 @@ internal sealed partial record ServiceName(string Name, string? Datacenter, bool
             + @"(?:\.(?<dc>[\w-]+)(?:\.dc)?|(?<=\.service)\.(?<peer>[\w-]+)\.peer)?\.consul\.?)$"
     )]
     private static partial Regex Forms();
+
+    [GeneratedRegex(@"^_(?<name>[\w-]+\.)_(?:tcp\.|(?<tag>[\w-]+\.))(?<rest>service\..+)$")]
+    private static partial Regex SrvForm();
 }
