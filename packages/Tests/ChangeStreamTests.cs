@@ -64,6 +64,39 @@ public sealed class ChangeStreamTests(AgentProcess agent) : ApplicationTests(age
     }
 
     [Fact]
+    public async Task Stream_outlasts_a_deleted_token_only_if_it_has_been_open()
+    {
+        var responses = new Queue<RequestDelegate>([
+            Gateway.Respond(403, "ACL not found"),
+            SendEvent("event: error\ndata: {\"Code\":\"token-not-found\"}\n\n"),
+            Gateway.Respond(403, "ACL not found"),
+            SendEvent("event: change\ndata: {}\nid: 4\n\n"),
+        ]);
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.Fault = _ => responses.Dequeue();
+        using var client = new PraetorClient(new() { Addresses = { gateway.Address } });
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+
+        await Assert.ThrowsAsync<PraetorDeniedException>(ReadFirstAsync);
+        Assert.Equal("4", (await ReadFirstAsync()).Cursor);
+
+        Task<ChangeSet<KeyValueEntry>> ReadFirstAsync() =>
+            client.KeyValue.StreamChangesAsync("", null, limit.Token).FirstAsync().AsTask();
+        static RequestDelegate SendEvent(string text) => Results.Text(text, "text/event-stream").ExecuteAsync;
+    }
+
+    [Fact]
+    public void Reset_never_removes_a_record_that_still_exists()
+    {
+        // A dictionary keeps the spelling of a key for as long as the key is not removed.
+        var copy = new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase) { ["KEPT"] = 1, ["gone"] = 1 };
+        var state = new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase) { ["kept"] = 2, ["new"] = 2 };
+
+        new ChangeSet<int> { IsReset = true, Changed = state }.ApplyTo(copy);
+        Assert.Equal(["KEPT=2", "new=2"], copy.Select(it => $"{it.Key}={it.Value}").Order());
+    }
+
+    [Fact]
     public async Task Configuration_gets_the_settings_that_only_a_new_token_may_read()
     {
         await Keys.PutStringAsync("shop/Size", "1");

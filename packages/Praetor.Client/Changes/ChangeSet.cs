@@ -24,16 +24,15 @@ public sealed class ChangeSet<T>
     /// <summary>The position after this item, for <see cref="StreamChangesOptions.Cursor"/>.</summary>
     public string Cursor { get; set; } = "";
 
-    /// <summary>Updates your copy of the state.</summary>
+    /// <summary>
+    /// Updates your copy of the state, one record at a time. A record that still exists is never missing from the copy,
+    /// so other threads can read a concurrent dictionary meanwhile.
+    /// </summary>
     public void ApplyTo(IDictionary<string, T> copy)
     {
         ArgumentNullException.ThrowIfNull(copy);
-        if (IsReset)
-        {
-            copy.Clear();
-        }
-
-        foreach (var key in Deleted)
+        var deleted = IsReset ? copy.Keys.Where(it => !Changed.ContainsKey(it)).ToList() : Deleted;
+        foreach (var key in deleted)
         {
             copy.Remove(key);
         }

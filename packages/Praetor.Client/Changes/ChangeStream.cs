@@ -28,6 +28,7 @@ internal sealed class ChangeStream<T>(
     private long _tokenCheckedAt;
     private int _failures;
     private bool _hasSucceeded;
+    private bool _hasConnected;
 
     public static async IAsyncEnumerable<ChangeSet<T>> FollowAsync(
         ApiTransport transport,
@@ -66,6 +67,12 @@ internal sealed class ChangeStream<T>(
             // The stream has outlived its token. The next request has the current token, or is denied too.
             return false;
         }
+        catch (PraetorDeniedException) when (_hasConnected && _shouldRetry is null)
+        {
+            // The token was valid before, so it has probably been deleted before its replacement has arrived.
+            // The transport has logged a warning.
+            return false;
+        }
         catch (PraetorException failure) when (failure.ErrorCode != PraetorErrorCode.UnknownMethod)
         {
             if (_agent is { } agent && request.Options?.Datacenter is null)
@@ -98,6 +105,7 @@ internal sealed class ChangeStream<T>(
             .ConfigureAwait(false);
         using var body = response.Value;
         _agent = response.Agent;
+        _hasConnected = true;
         _tokenCheckedAt = transport.Time.GetTimestamp();
         await foreach (
             var text in ApiStreams.SplitAsync(body, MeasureEvent, _silenceMax, cancellationToken).ConfigureAwait(false)
