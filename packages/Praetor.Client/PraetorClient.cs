@@ -46,6 +46,9 @@ public partial class PraetorClient : IDisposable
         Transport.GetTokenAsync(cancellationToken);
 
     /// <summary>Applies all operations on keys, nodes, instances and checks, or none. <c>PUT /v1/txn</c>.</summary>
+    /// <exception cref="ArgumentException">
+    /// A <see cref="KeyValueOperation"/> has a condition that its verb does not check, or would delete all keys.
+    /// </exception>
     /// <exception cref="PraetorConflictException">An operation failed, so nothing was changed.</exception>
     /// <exception cref="PraetorException">The call failed for another reason.</exception>
     public virtual Task<TransactionResult> TransactAsync(

@@ -33,6 +33,23 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
     public Task Name_that_would_reach_something_else_is_rejected(string prefix) =>
         Assert.ThrowsAsync<ArgumentException>(nameof(prefix), () => _client.KeyValue.DeleteTreeAsync(prefix));
 
+    [Theory]
+    [InlineData(KeyValueVerb.Set, "guarded", 1ul, null)]
+    [InlineData(KeyValueVerb.Delete, "guarded", 1ul, null)]
+    [InlineData(KeyValueVerb.Delete, "guarded", 0ul, "session")]
+    [InlineData(KeyValueVerb.Cas, "guarded", 1ul, "session")]
+    [InlineData(KeyValueVerb.DeleteTree, "", 0ul, null)]
+    public Task Transaction_rejects_an_ignored_condition_and_the_deletion_of_all_keys(
+        KeyValueVerb verb,
+        string key,
+        ulong index,
+        string? session
+    ) =>
+        Assert.ThrowsAsync<ArgumentException>(
+            "operations",
+            () => _client.TransactAsync([new KeyValueOperation(verb, key) { Index = index, Session = session }])
+        );
+
     [Fact]
     public async Task Transaction_applies_all_or_nothing()
     {

@@ -17,10 +17,12 @@ public sealed class KeyValueOperation(KeyValueVerb verb, string key) : Transacti
     /// <summary>Stored beside the value.</summary>
     public ulong Flags { get; set; }
 
-    /// <summary>The <see cref="KeyValueEntry.ModifyIndex"/> that the verb expects.</summary>
+    /// <summary>
+    /// The expected <see cref="KeyValueEntry.ModifyIndex"/>. Only <c>Cas</c>, <c>DeleteCas</c> and <c>CheckIndex</c> accept it.
+    /// </summary>
     public ulong Index { get; set; }
 
-    /// <summary>The session of the verbs for locks.</summary>
+    /// <summary>The ID of a session. Only <c>Lock</c>, <c>Unlock</c> and <c>CheckSession</c> accept it.</summary>
     public string? Session { get; set; }
 
     /// <summary>The time after which the servers delete the written key. Null means that it does not expire.</summary>
@@ -29,6 +31,24 @@ public sealed class KeyValueOperation(KeyValueVerb verb, string key) : Transacti
 
     /// <summary>An alternative to <see cref="Ttl"/>. To keep the expiry of a key, copy it from the entry.</summary>
     public DateTimeOffset? ExpiresAt { get; set; }
+
+    /// <summary>The servers ignore a condition that the verb does not have, and would write unconditionally.</summary>
+    internal string? FindProblem()
+    {
+        if (Index != 0 && Verb is not (KeyValueVerb.Cas or KeyValueVerb.DeleteCas or KeyValueVerb.CheckIndex))
+        {
+            return $"The verb {Verb} for the key '{Key}' does not check Index. Use Cas, DeleteCas or CheckIndex.";
+        }
+
+        if (Session is [_, ..] && Verb is not (KeyValueVerb.Lock or KeyValueVerb.Unlock or KeyValueVerb.CheckSession))
+        {
+            return $"The verb {Verb} for the key '{Key}' does not check Session. Put a CheckSession operation before it.";
+        }
+
+        return Verb is KeyValueVerb.DeleteTree && string.IsNullOrEmpty(Key)
+            ? "The verb DeleteTree with an empty prefix would delete the whole KV store. Name a prefix."
+            : null;
+    }
 }
 
 /// <summary>The operations of a transaction. If the condition of one does not hold, the transaction fails.</summary>
@@ -64,7 +84,7 @@ public enum KeyValueVerb
     /// <summary>Deletes the key, if it exists.</summary>
     Delete,
 
-    /// <summary>Deletes all keys with the prefix. An empty prefix deletes the whole KV store.</summary>
+    /// <summary>Deletes all keys with the prefix, which must not be empty.</summary>
     DeleteTree,
 
     /// <summary>Deletes the key, which must have the index.</summary>

@@ -16,10 +16,14 @@ internal static class Transaction
                 it as NodeOperation,
                 it as ServiceOperation,
                 it as CheckOperation
-            ));
-        var request = new ApiRequest(HttpMethod.Put, "txn", OptionRules.Transact.Check(options)).WithJson(
-            steps.ToArray()
-        );
+            ))
+            .ToArray();
+        if (steps.Select(it => it.KV?.FindProblem()).FirstOrDefault(it => it is not null) is { } problem)
+        {
+            throw new ArgumentException(problem, nameof(operations));
+        }
+
+        var request = new ApiRequest(HttpMethod.Put, "txn", OptionRules.Transact.Check(options)).WithJson(steps);
         var response = await transport
             .QueryAsync<TransactionResponse>(request, cancellationToken)
             .ValueAsync()
