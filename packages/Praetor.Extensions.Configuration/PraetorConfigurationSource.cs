@@ -31,8 +31,9 @@ public sealed class PraetorConfigurationSource(string path) : IConfigurationSour
     public string? CacheFile { get; set; }
 
     /// <summary>
-    /// Sees new settings first, without those of other sources: <c>it => it.Get&lt;Shop&gt;()</c>. If it throws, they
-    /// are neither used nor copied, and a start takes the copy.
+    /// Receives new settings before they are used, without those of other sources. If it throws, the settings are neither
+    /// used nor cached, and a starting application uses <see cref="CacheFile"/>. Binding alone does not check attributes
+    /// such as <c>Range</c>, so also call <c>Validator.ValidateObject</c>.
     /// </summary>
     public Action<IConfiguration>? Validate { get; set; }
 
