@@ -6,6 +6,7 @@ namespace Praetor.Packages.Generator;
 internal sealed class Call
 {
     private const string WriteResult = "Task<WriteResult>";
+    private const string ConditionalWriteResult = "Task<ConditionalWriteResult>";
 
     private static readonly string[] OfQueryOptions =
     [
@@ -90,7 +91,7 @@ internal sealed class Call
             code.Comment("param name=\"options\"", $"Pass `{OwnOptions}` to set the options of this operation.");
         }
 
-        if (_returned is not WriteResult)
+        if (_returned is not (WriteResult or ConditionalWriteResult))
         {
             var absent = _returned.Contains('?') && !_returned.Contains("IReadOnly", StringComparison.Ordinal);
             code.Comment("returns", Success.Text("description") + (absent ? " Null if it does not exist." : ""));
@@ -270,6 +271,11 @@ internal sealed class Call
             schema ?? throw new InvalidOperationException($"{Endpoint} does not return JSON. Write its method by hand.")
         );
         _models.AddBodyType(function is "ListAsync" ? $"{decoded}[]" : decoded);
+        if (decoded is "bool" && !_isQuery)
+        {
+            return (ConditionalWriteResult, "Transport.TryWriteAsync(REQUEST,\n        cancellationToken);");
+        }
+
         var send = $"Transport.{function}<{decoded}>(REQUEST,\n        cancellationToken)";
         send += then is null ? "" : $"\n        .SelectAsync(static it => {then})";
         return _isQuery

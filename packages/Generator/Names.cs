@@ -16,20 +16,22 @@ internal static partial class Names
         ["AutopilotConfig"] = "AutopilotConfiguration",
         ["CheckDefinition"] = "CheckRegistration",
         ["CheckServiceNode"] = "ServiceEntry",
-        ["CheckType"] = "CheckDefinition",
+        ["CheckType"] = "ServiceCheckRegistration",
         ["Coordinate"] = "NodeCoordinate",
-
+        ["DefinedCheck"] = "ExternalCheckCandidate",
         ["DestinationConfig"] = "ServiceDestination",
         ["DirEntry"] = "KeyValueEntry",
 
         ["Gauge"] = "MetricGauge",
         ["HealthCheck"] = "CheckResult",
+        ["HealthCheckDefinition"] = "CatalogCheckDefinition",
         ["IssuedCert"] = "LeafCertificate",
         ["Member"] = "GossipMember",
         ["MeshConfig"] = "Mesh",
         ["Metrics"] = "AgentMetrics",
         ["Node"] = "CatalogNode",
         ["NodeService"] = "ServiceInstance",
+        ["ObjectId"] = "CreateResult",
         ["PreparedQueryExecuteResponse"] = "PreparedQueryResult",
         ["QueryFailoverOptions"] = "QueryFailover",
         ["RegisterRequest"] = "CatalogRegistration",
@@ -39,6 +41,8 @@ internal static partial class Names
         ["Session"] = "SessionEntry",
         ["StoredBackupPlan"] = "BackupPlan",
         ["Upstream"] = "ProxyUpstream",
+        ["UpstreamConfig"] = "UpstreamSettings",
+        ["UpstreamConfiguration"] = "UpstreamDefaultsAndOverrides",
         ["Weights"] = "ServiceWeights",
     };
 
@@ -58,7 +62,12 @@ internal static partial class Names
     public static string ToClassName(string schema) => Classes.GetValueOrDefault(schema, schema);
 
     public static string GetProperty(string type, string field) =>
-        (type, field) is ("CatalogNode", "Node") or ("ServiceInstance", "Service") ? "Name" : Pascal(field);
+        (type, field) switch
+        {
+            ("CatalogNode", "Node") or ("ServiceInstance", "Service") => "Name",
+            ("CatalogService", "ID" or "Address" or "TaggedAddresses") => $"Node{Pascal(field)}",
+            _ => Pascal(field),
+        };
 
     public static string ToParameterName(string name) =>
         Parameters.GetValueOrDefault(name) ?? Camel(string.Concat(name.Split('-', '_').Select(Pascal)));

@@ -26,8 +26,8 @@ internal sealed partial record Words(string Name, string Summary, string Values,
             "CheckStatus",
             "The health that a check reports.",
             "passing warning critical maintenance",
-            "AgentServiceHealth.AggregatedStatus CheckDefinition.Status CheckRegistration.Status CheckResult.Status "
-                + "CheckUpdate.Status"
+            "AgentServiceHealth.AggregatedStatus CheckRegistration.Status CheckResult.Status "
+                + "CheckUpdate.Status ServiceCheckRegistration.Status"
         ),
         new(
             "IntentionAction",
@@ -60,7 +60,7 @@ internal sealed partial record Words(string Name, string Summary, string Values,
             "tcp http http2 grpc",
             "ApiGatewayListener.Protocol DiscoveryChain.Protocol ExposePath.Protocol GatewayService.Protocol "
                 + "IngressListener.Protocol PeeringServiceMeta.Protocol ServiceDefaultsEntry.Protocol "
-                + "UpstreamConfig.Protocol ChainOverrides.OverrideProtocol"
+                + "UpstreamSettings.Protocol ChainOverrides.OverrideProtocol"
         ),
         new(
             "SessionBehavior",

@@ -182,17 +182,19 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
         Assert.Equal(["dc1"], (await catalog.ListDatacentersAsync()).Value);
         Assert.Equal(["main"], (await catalog.ListServicesAsync()).Value["db"]);
 
-        var id = await queries.CreateAsync(
-            new()
-            {
-                Name = "q",
-                Service = new()
+        var id = (
+            await queries.CreateAsync(
+                new()
                 {
-                    Service = "db",
-                    Failover = new() { NearestN = 2 },
-                },
-            }
-        );
+                    Name = "q",
+                    Service = new()
+                    {
+                        Service = "db",
+                        Failover = new() { NearestN = 2 },
+                    },
+                }
+            )
+        ).Id;
         Assert.Equal(2, Assert.Single((await queries.ListAsync()).Value).Service.Failover?.NearestN);
         Assert.Equal("10.0.0.9", Assert.Single((await queries.ExecuteAsync("q")).Value.Nodes).Host);
         await queries.UpdateAsync(

@@ -150,6 +150,16 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
     }
 
+    [Fact]
+    public async Task Slot_is_held_with_the_options_of_the_semaphore()
+    {
+        var options = new SemaphoreOptions { SessionTtl = TimeSpan.FromMinutes(2), Value = "me"u8.ToArray() };
+        await using var slot = await _client.Locks.AcquireSemaphoreAsync("described", 2, options);
+
+        Assert.Equal(options.SessionTtl, (await _client.Sessions.GetAsync(slot.SessionId)).Value?.Ttl);
+        Assert.Equal("me", (await _client.KeyValue.GetAsync($"described/{slot.SessionId}")).Value?.GetString());
+    }
+
     // PlayFab/consuldotnet#7 and #4; consul#4902
     [Fact]
     public async Task Destroyed_session_loses_the_slot_and_it_can_be_taken_again()
@@ -182,7 +192,7 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
     [Fact]
     public async Task Key_that_another_client_locks_without_flags_is_a_lock()
     {
-        var session = await _client.Sessions.CreateAsync(new());
+        var session = (await _client.Sessions.CreateAsync(new())).Id;
         await _client.TransactAsync([new KeyValueOperation(KeyValueVerb.Lock, "recipe") { Session = session }]);
         Assert.Null(await _client.Locks.TryAcquireAsync("recipe"));
         await _client.TransactAsync([new KeyValueOperation(KeyValueVerb.Unlock, "recipe") { Session = session }]);

@@ -15,7 +15,7 @@ public sealed class TestServerTests
                 {
                     await using var server = await PraetorTestServer.StartAsync();
                     Assert.True(await server.Client.KeyValue.TryPutAsync(new() { Key = "first" }));
-                    Assert.NotEmpty(await server.Client.Sessions.CreateAsync(new()));
+                    Assert.NotEmpty((await server.Client.Sessions.CreateAsync(new())).Id);
                 })
         );
 

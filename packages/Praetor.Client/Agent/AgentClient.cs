@@ -27,7 +27,7 @@ public partial class AgentClient
             CultureInfo.InvariantCulture,
             out var hash
         );
-        return hasHash ? found with { Index = hash } : found;
+        return hasHash ? found.WithIndex(hash) : found;
     }
 
     /// <summary>

@@ -1748,17 +1748,16 @@ public partial class IntentionClient
     /// <remarks>ACL permission: <c>intention:write</c> on the destination.</remarks>
     /// <param name="intention">The request body. Fields that are null are not sent.</param>
     /// <returns>The ID of the new intention.</returns>
-    public virtual Task<string> CreateWithIdAsync(
+    public virtual Task<CreateResult> CreateWithIdAsync(
         Intention intention,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.QueryAsync<ObjectId>(
+        Transport.QueryAsync<CreateResult>(
             new ApiRequest(HttpMethod.Post, "connect/intentions",
                 OptionRules.IntentionsCreateWithId.Check(options))
                 .WithJson(intention),
             cancellationToken)
-            .SelectAsync(static it => it.Id)
             .ValueAsync();
 
     /// <summary>
@@ -1995,24 +1994,20 @@ public partial class KeyValueClient
     /// progress.
     /// </param>
     /// <param name="value">The request body, which can be empty.</param>
-    /// <returns>
-    /// The body is <c>false</c> if the condition of <c>cas</c>, <c>acquire</c> or <c>release</c> was not met.
-    /// </returns>
-    public virtual Task<bool> TryAcquireAsync(
+    public virtual Task<ConditionalWriteResult> TryAcquireAsync(
         string key,
         ReadOnlyMemory<byte> value,
         string sessionId,
         PutKeyOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.QueryAsync<bool>(
+        Transport.TryWriteAsync(
             new ApiRequest(HttpMethod.Put, "kv/",
                 OptionRules.KeyValueTryAcquire.Check(options))
                 .For(key)
                 .With("acquire", ApiRequest.Require(sessionId))
                 .WithBytes(value),
-            cancellationToken)
-            .ValueAsync();
+            cancellationToken);
 
     /// <summary>
     /// Stores the request body as the value of the key. The setting <c>limits.kv_max_value_size</c> limits a value to
@@ -2024,24 +2019,20 @@ public partial class KeyValueClient
     /// A session ID. Writes the value and unlocks the key, if this session holds the lock.
     /// </param>
     /// <param name="value">The request body, which can be empty.</param>
-    /// <returns>
-    /// The body is <c>false</c> if the condition of <c>cas</c>, <c>acquire</c> or <c>release</c> was not met.
-    /// </returns>
-    public virtual Task<bool> TryReleaseAsync(
+    public virtual Task<ConditionalWriteResult> TryReleaseAsync(
         string key,
         ReadOnlyMemory<byte> value,
         string sessionId,
         PutKeyOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.QueryAsync<bool>(
+        Transport.TryWriteAsync(
             new ApiRequest(HttpMethod.Put, "kv/",
                 OptionRules.KeyValueTryRelease.Check(options))
                 .For(key)
                 .With("release", ApiRequest.Require(sessionId))
                 .WithBytes(value),
-            cancellationToken)
-            .ValueAsync();
+            cancellationToken);
 
     /// <summary>
     /// Deletes one key, or all keys with a prefix. Deleting a key that does not exist is not an error. <c>DELETE
@@ -2069,20 +2060,18 @@ public partial class KeyValueClient
     /// <param name="modifyIndex">
     /// Deletes only if the key's <c>ModifyIndex</c> equals this number. You cannot also set <c>recurse</c>.
     /// </param>
-    /// <returns>The body is <c>false</c> if the condition of <c>cas</c> was not met.</returns>
-    public virtual Task<bool> TryDeleteAsync(
+    public virtual Task<ConditionalWriteResult> TryDeleteAsync(
         string key,
         ulong modifyIndex,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.QueryAsync<bool>(
+        Transport.TryWriteAsync(
             new ApiRequest(HttpMethod.Delete, "kv/",
                 OptionRules.KeyValueTryDelete.Check(options))
                 .For(key)
                 .WithNumber("cas", modifyIndex),
-            cancellationToken)
-            .ValueAsync();
+            cancellationToken);
 }
 
 /// <summary>The discovery chains of the service mesh.</summary>
@@ -2287,19 +2276,17 @@ public partial class OperatorClient
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
     /// <param name="configuration">The request body. Fields that are null are not sent.</param>
-    /// <returns>The body is <c>false</c> if the condition of <c>cas</c> was not met.</returns>
-    public virtual Task<bool> TrySetAutopilotConfigurationAsync(
+    public virtual Task<ConditionalWriteResult> TrySetAutopilotConfigurationAsync(
         AutopilotConfiguration configuration,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.QueryAsync<bool>(
+        Transport.TryWriteAsync(
             new ApiRequest(HttpMethod.Put, "operator/autopilot/configuration",
                 OptionRules.OperatorTrySetAutopilotConfiguration.Check(options))
                 .WithJson(configuration)
                 .WithNumber("cas", configuration.ModifyIndex),
-            cancellationToken)
-            .ValueAsync();
+            cancellationToken);
 
     /// <summary>
     /// Reports whether the leader considers each server healthy. <c>GET /v1/operator/autopilot/health</c>.
@@ -2615,17 +2602,16 @@ public partial class PreparedQueryClient
     /// <remarks>ACL permission: <c>query:write</c> on the query's name.</remarks>
     /// <param name="query">The request body. Fields that are null are not sent.</param>
     /// <returns>The ID of the new query.</returns>
-    public virtual Task<string> CreateAsync(
+    public virtual Task<CreateResult> CreateAsync(
         PreparedQuery query,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.QueryAsync<ObjectId>(
+        Transport.QueryAsync<CreateResult>(
             new ApiRequest(HttpMethod.Post, "query",
                 OptionRules.PreparedQueriesCreate.Check(options))
                 .WithJson(query),
             cancellationToken)
-            .SelectAsync(static it => it.Id)
             .ValueAsync();
 
     /// <summary>Returns the definitions of the datacenter's prepared queries. <c>GET /v1/query</c>.</summary>
@@ -2750,17 +2736,16 @@ public partial class SessionClient
     /// <remarks>ACL permission: <c>session:write</c> on the session's node.</remarks>
     /// <param name="definition">The request body. Fields that are null are not sent.</param>
     /// <returns>The ID of the new session.</returns>
-    public virtual Task<string> CreateAsync(
+    public virtual Task<CreateResult> CreateAsync(
         SessionDefinition definition,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport.QueryAsync<ObjectId>(
+        Transport.QueryAsync<CreateResult>(
             new ApiRequest(HttpMethod.Put, "session/create",
                 OptionRules.SessionsCreate.Check(options))
                 .WithJson(definition),
             cancellationToken)
-            .SelectAsync(static it => it.Id)
             .ValueAsync();
 
     /// <summary>Returns the session with the given ID. <c>GET /v1/session/info/{id}</c>.</summary>

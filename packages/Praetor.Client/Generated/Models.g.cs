@@ -1163,6 +1163,121 @@ public sealed partial class CARoots
     public IReadOnlyList<CARoot> Roots { get => field ?? []; set; }
 }
 
+/// <summary>How to run a check that was registered through the catalog. See <c>CheckResult.Definition</c>.</summary>
+public sealed partial class CatalogCheckDefinition : ApiObject
+{
+    /// <summary>
+    /// The time between two runs of the check. All checks except TTL checks and alias checks need an interval.
+    /// </summary>
+    public TimeSpan? Interval { get; set; }
+
+    /// <summary>The timeout of one run of the check.</summary>
+    public TimeSpan? Timeout { get; set; }
+
+    /// <summary>
+    /// The service instance is deregistered after the check has been critical for this long. By default, the instance
+    /// stays registered.
+    /// </summary>
+    public TimeSpan? DeregisterCriticalServiceAfter { get; set; }
+
+    /// <summary>
+    /// The URL that an HTTP check requests. A 2xx status is passing, 429 is a warning, and any other result is
+    /// critical.
+    /// </summary>
+    [JsonPropertyName("HTTP")]
+    public string? Http { get; set; }
+
+    /// <summary>The name that the check expects in the server's TLS certificate.</summary>
+    [JsonPropertyName("TLSServerName")]
+    public string? TlsServerName { get; set; }
+
+    /// <summary>Whether the check accepts a TLS certificate without verifying it.</summary>
+    [JsonPropertyName("TLSSkipVerify")]
+    public bool? TlsSkipVerify { get; set; }
+
+    /// <summary>The headers that an HTTP check sends, each with its values.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; set; }
+
+    /// <summary>The method of an HTTP check. The default is <c>GET</c>.</summary>
+    public string? Method { get; set; }
+
+    /// <summary>The request body that an HTTP check sends.</summary>
+    public string? Body { get; set; }
+
+    /// <summary>Stops an HTTP check from following redirects.</summary>
+    public bool? DisableRedirects { get; set; }
+
+    /// <summary>The host and port to which a TCP check connects.</summary>
+    [JsonPropertyName("TCP")]
+    public string? Tcp { get; set; }
+
+    /// <summary>Whether a TCP check also performs a TLS handshake.</summary>
+    [JsonPropertyName("TCPUseTLS")]
+    public bool? TcpUseTls { get; set; }
+
+    /// <summary>The host and port to which a UDP check sends a datagram.</summary>
+    [JsonPropertyName("UDP")]
+    public string? Udp { get; set; }
+
+    /// <summary>The host and port to which an HTTP/2 ping check connects.</summary>
+    [JsonPropertyName("H2PING")]
+    public string? H2Ping { get; set; }
+
+    /// <summary>The name of the operating system service that the check monitors.</summary>
+    public string? OSService { get; set; }
+
+    /// <summary>Whether an HTTP/2 ping check uses TLS.</summary>
+    [JsonPropertyName("H2PingUseTLS")]
+    public bool? H2PingUseTls { get; set; }
+
+    /// <summary>
+    /// The maximum number of bytes of output to keep. The agent's <c>check_output_max_size</c> is the default and the
+    /// upper limit.
+    /// </summary>
+    public ulong? OutputMaxSize { get; set; }
+
+    /// <summary>
+    /// The program and arguments of a script check. Script checks must be enabled in the agent's configuration.
+    /// </summary>
+    public IReadOnlyList<string>? ScriptArgs { get; set; }
+
+    /// <summary>The container in which a Docker check runs its command.</summary>
+    [JsonPropertyName("DockerContainerID")]
+    public string? DockerContainerId { get; set; }
+
+    /// <summary>The shell in which a Docker check runs its command.</summary>
+    public string? Shell { get; set; }
+
+    /// <summary>
+    /// The host and port of a gRPC health check, optionally followed by <c>/</c> and a gRPC service name.
+    /// </summary>
+    [JsonPropertyName("GRPC")]
+    public string? Grpc { get; set; }
+
+    /// <summary>Whether a gRPC check uses TLS.</summary>
+    [JsonPropertyName("GRPCUseTLS")]
+    public bool? GrpcUseTls { get; set; }
+
+    /// <summary>The node whose health an alias check mirrors.</summary>
+    public string? AliasNode { get; set; }
+
+    /// <summary>The ID of the service instance whose health an alias check mirrors.</summary>
+    public string? AliasService { get; set; }
+
+    /// <summary>
+    /// The time to live (TTL) of a TTL check. The check becomes critical if the application sends no update for this
+    /// long.
+    /// </summary>
+    [JsonPropertyName("TTL")]
+    public TimeSpan? Ttl { get; set; }
+
+    /// <summary>
+    /// For a check of the type <c>session</c>, the name of a session on the check's node. The check becomes passing
+    /// when a session with this name is created, and critical when any such session is destroyed or invalidated.
+    /// </summary>
+    public string? SessionName { get; set; }
+}
+
 /// <summary>A node in the catalog.</summary>
 public sealed partial class CatalogNode : ApiObject
 {
@@ -1257,19 +1372,21 @@ public sealed partial class CatalogService
 {
     /// <summary>The UUID of the node, which stays the same if the node is renamed. The ID can be empty.</summary>
     [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; set; }
+    public string NodeId { get => field ?? ""; set; }
 
     /// <summary>The name of the node. Names that differ only in case mean the same node.</summary>
     public string Node { get => field ?? ""; set; }
 
     /// <summary>The IP address or DNS name of the node.</summary>
-    public string Address { get => field ?? ""; set; }
+    [JsonPropertyName("Address")]
+    public string NodeAddress { get => field ?? ""; set; }
 
     /// <summary>The datacenter of the node.</summary>
     public string Datacenter { get => field ?? ""; set; }
 
     /// <summary>Additional addresses of the node, with keys such as <c>lan</c> and <c>wan</c>.</summary>
-    public IReadOnlyDictionary<string, string> TaggedAddresses { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
+    [JsonPropertyName("TaggedAddresses")]
+    public IReadOnlyDictionary<string, string> NodeTaggedAddresses { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
 
     /// <summary>The node's metadata, as key/value pairs that queries can filter by.</summary>
     public IReadOnlyDictionary<string, string> NodeMeta { get => field ?? ReadOnlyDictionary<string, string>.Empty; set; }
@@ -1510,150 +1627,6 @@ public sealed partial class ChainTarget
     public LocalityPriority? PrioritizeByLocality { get; set; }
 }
 
-/// <summary>
-/// One item of a collection. Several health checks for the instance. See <c>SidecarRegistration.Checks</c>.
-/// </summary>
-public sealed partial class CheckDefinition : ApiObject
-{
-    /// <summary>
-    /// The ID of the check, which must be unique on the node. By default, the agent derives the ID from the service's
-    /// ID.
-    /// </summary>
-    [JsonPropertyName("CheckID")]
-    public string CheckId { get => field ?? ""; set; }
-
-    /// <summary>The display name of the check. The name is optional only within a service definition.</summary>
-    public string Name { get => field ?? ""; set; }
-
-    /// <summary>
-    /// The initial state, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. The default is <c>critical</c>.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public CheckStatus Status { get; set; }
-
-    /// <summary>Your own description of the check.</summary>
-    public string? Notes { get; set; }
-
-    /// <summary>
-    /// The program and arguments of a script check. Script checks must be enabled in the agent's configuration.
-    /// </summary>
-    public IReadOnlyList<string>? ScriptArgs { get; set; }
-
-    /// <summary>
-    /// The URL that an HTTP check requests. A 2xx status is passing, 429 is a warning, and any other result is
-    /// critical.
-    /// </summary>
-    [JsonPropertyName("HTTP")]
-    public string? Http { get; set; }
-
-    /// <summary>The host and port to which an HTTP/2 ping check connects.</summary>
-    [JsonPropertyName("H2PING")]
-    public string? H2Ping { get; set; }
-
-    /// <summary>Whether an HTTP/2 ping check uses TLS. The default is <c>true</c>.</summary>
-    [JsonPropertyName("H2PingUseTLS")]
-    public bool? H2PingUseTls { get; set; }
-
-    /// <summary>The headers that an HTTP check sends, each with its values.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; set; }
-
-    /// <summary>The method of an HTTP check. The default is <c>GET</c>.</summary>
-    public string? Method { get; set; }
-
-    /// <summary>The request body that an HTTP check sends.</summary>
-    public string? Body { get; set; }
-
-    /// <summary>Stops an HTTP check from following redirects.</summary>
-    public bool? DisableRedirects { get; set; }
-
-    /// <summary>The host and port to which a TCP check connects.</summary>
-    [JsonPropertyName("TCP")]
-    public string? Tcp { get; set; }
-
-    /// <summary>Whether a TCP check also performs a TLS handshake.</summary>
-    [JsonPropertyName("TCPUseTLS")]
-    public bool? TcpUseTls { get; set; }
-
-    /// <summary>The host and port to which a UDP check sends a datagram.</summary>
-    [JsonPropertyName("UDP")]
-    public string? Udp { get; set; }
-
-    /// <summary>
-    /// The time between two runs of the check. All checks except TTL checks and alias checks need an interval.
-    /// </summary>
-    public TimeSpan? Interval { get; set; }
-
-    /// <summary>The node whose health an alias check mirrors.</summary>
-    public string? AliasNode { get; set; }
-
-    /// <summary>The ID of the service instance whose health an alias check mirrors.</summary>
-    public string? AliasService { get; set; }
-
-    /// <summary>The container in which a Docker check runs its command.</summary>
-    [JsonPropertyName("DockerContainerID")]
-    public string? DockerContainerId { get; set; }
-
-    /// <summary>The shell in which a Docker check runs its command.</summary>
-    public string? Shell { get; set; }
-
-    /// <summary>
-    /// The host and port of a gRPC health check, optionally followed by <c>/</c> and a gRPC service name.
-    /// </summary>
-    [JsonPropertyName("GRPC")]
-    public string? Grpc { get; set; }
-
-    /// <summary>Whether a gRPC check uses TLS.</summary>
-    [JsonPropertyName("GRPCUseTLS")]
-    public bool? GrpcUseTls { get; set; }
-
-    /// <summary>The name of the operating system service that the check monitors.</summary>
-    public string? OSService { get; set; }
-
-    /// <summary>The name that the check expects in the server's TLS certificate.</summary>
-    [JsonPropertyName("TLSServerName")]
-    public string? TlsServerName { get; set; }
-
-    /// <summary>Whether the check accepts a TLS certificate without verifying it.</summary>
-    [JsonPropertyName("TLSSkipVerify")]
-    public bool? TlsSkipVerify { get; set; }
-
-    /// <summary>The timeout of one run of the check.</summary>
-    public TimeSpan? Timeout { get; set; }
-
-    /// <summary>
-    /// The time to live (TTL) of a TTL check. The check becomes critical if the application sends no update for this
-    /// long.
-    /// </summary>
-    [JsonPropertyName("TTL")]
-    public TimeSpan? Ttl { get; set; }
-
-    /// <summary>The number of consecutive successes after which the check becomes passing.</summary>
-    public int? SuccessBeforePassing { get; set; }
-
-    /// <summary>
-    /// The number of consecutive failures after which the check becomes a warning. The default is
-    /// <c>FailuresBeforeCritical</c>.
-    /// </summary>
-    public int? FailuresBeforeWarning { get; set; }
-
-    /// <summary>
-    /// The number of consecutive failures after which the check becomes critical. By default, one failure is enough.
-    /// </summary>
-    public int? FailuresBeforeCritical { get; set; }
-
-    /// <summary>
-    /// The service instance is deregistered after the check has been critical for this long. By default, the instance
-    /// stays registered.
-    /// </summary>
-    public TimeSpan? DeregisterCriticalServiceAfter { get; set; }
-
-    /// <summary>
-    /// The maximum number of bytes of output to keep. The agent's <c>check_output_max_size</c> is the default and the
-    /// upper limit.
-    /// </summary>
-    public int? OutputMaxSize { get; set; }
-}
-
 /// <summary>The input of the operation "Register a check".</summary>
 public sealed partial class CheckRegistration : ApiObject
 {
@@ -1864,7 +1837,7 @@ public sealed partial class CheckResult : ApiObject
     /// How to run a check that was registered through the catalog. If external checks are on, the leader runs the HTTP
     /// and TCP definitions of external nodes.
     /// </summary>
-    public HealthCheckDefinition? Definition { get; set; }
+    public CatalogCheckDefinition? Definition { get; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -2029,6 +2002,10 @@ public sealed partial class CoordinateUpdateRequest : ApiObject
     public string? Token { get; set; }
 }
 
+public sealed partial class CreateResult
+{
+}
+
 /// <summary>
 /// One item of a collection. The coordinates, grouped by datacenter. See <c>GET /v1/coordinate/datacenters</c>.
 /// </summary>
@@ -2043,26 +2020,6 @@ public sealed partial class DatacenterMap
 
     /// <summary>The coordinates of the datacenter's servers in the WAN pool.</summary>
     public IReadOnlyList<NodeCoordinate> Coordinates { get => field ?? []; set; }
-}
-
-/// <summary>
-/// One item of a collection. The checks that have an HTTP or TCP definition, and that the token may read. See
-/// <c>ExternalCheckReport.Checks</c>.
-/// </summary>
-public sealed partial class DefinedCheck
-{
-    /// <summary>The name of the check's node.</summary>
-    public string Node { get => field ?? ""; set; }
-
-    /// <summary>The ID of the check, which is unique on its node.</summary>
-    [JsonPropertyName("CheckID")]
-    public string CheckId { get => field ?? ""; set; }
-
-    /// <summary>What the check probes, for example <c>GET https://db/health</c> or <c>TCP db:5432</c>.</summary>
-    public string Target { get => field ?? ""; set; }
-
-    /// <summary>Whether the node is an external node. The leader runs only the checks of external nodes.</summary>
-    public bool External { get; set; }
 }
 
 /// <summary>The discovery chain. See <c>GET /v1/discovery-chain/{service}</c>.</summary>
@@ -2280,6 +2237,26 @@ public sealed partial class ExposePath : ApiObject
     public bool? ParsedFromCheck { get; set; }
 }
 
+/// <summary>
+/// One item of a collection. The checks that have an HTTP or TCP definition, and that the token may read. See
+/// <c>ExternalCheckReport.Checks</c>.
+/// </summary>
+public sealed partial class ExternalCheckCandidate
+{
+    /// <summary>The name of the check's node.</summary>
+    public string Node { get => field ?? ""; set; }
+
+    /// <summary>The ID of the check, which is unique on its node.</summary>
+    [JsonPropertyName("CheckID")]
+    public string CheckId { get => field ?? ""; set; }
+
+    /// <summary>What the check probes, for example <c>GET https://db/health</c> or <c>TCP db:5432</c>.</summary>
+    public string Target { get => field ?? ""; set; }
+
+    /// <summary>Whether the node is an external node. The leader runs only the checks of external nodes.</summary>
+    public bool External { get; set; }
+}
+
 /// <summary>The networks and the checks. See <c>GET /v1/praetor/external-checks</c>.</summary>
 public sealed partial class ExternalCheckReport
 {
@@ -2287,7 +2264,7 @@ public sealed partial class ExternalCheckReport
     public IReadOnlyList<string> Networks { get => field ?? []; set; }
 
     /// <summary>The checks that have an HTTP or TCP definition, and that the token may read.</summary>
-    public IReadOnlyList<DefinedCheck> Checks { get => field ?? []; set; }
+    public IReadOnlyList<ExternalCheckCandidate> Checks { get => field ?? []; set; }
 
     /// <summary>Whether the catalog has further definitions that the token may not read.</summary>
     public bool Filtered { get; set; }
@@ -2534,121 +2511,6 @@ public sealed partial class HeaderMatch : ApiObject
     /// field.
     /// </summary>
     public bool? IgnoreCase { get; set; }
-}
-
-/// <summary>How to run a check that was registered through the catalog. See <c>CheckResult.Definition</c>.</summary>
-public sealed partial class HealthCheckDefinition : ApiObject
-{
-    /// <summary>
-    /// The time between two runs of the check. All checks except TTL checks and alias checks need an interval.
-    /// </summary>
-    public TimeSpan? Interval { get; set; }
-
-    /// <summary>The timeout of one run of the check.</summary>
-    public TimeSpan? Timeout { get; set; }
-
-    /// <summary>
-    /// The service instance is deregistered after the check has been critical for this long. By default, the instance
-    /// stays registered.
-    /// </summary>
-    public TimeSpan? DeregisterCriticalServiceAfter { get; set; }
-
-    /// <summary>
-    /// The URL that an HTTP check requests. A 2xx status is passing, 429 is a warning, and any other result is
-    /// critical.
-    /// </summary>
-    [JsonPropertyName("HTTP")]
-    public string? Http { get; set; }
-
-    /// <summary>The name that the check expects in the server's TLS certificate.</summary>
-    [JsonPropertyName("TLSServerName")]
-    public string? TlsServerName { get; set; }
-
-    /// <summary>Whether the check accepts a TLS certificate without verifying it.</summary>
-    [JsonPropertyName("TLSSkipVerify")]
-    public bool? TlsSkipVerify { get; set; }
-
-    /// <summary>The headers that an HTTP check sends, each with its values.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; set; }
-
-    /// <summary>The method of an HTTP check. The default is <c>GET</c>.</summary>
-    public string? Method { get; set; }
-
-    /// <summary>The request body that an HTTP check sends.</summary>
-    public string? Body { get; set; }
-
-    /// <summary>Stops an HTTP check from following redirects.</summary>
-    public bool? DisableRedirects { get; set; }
-
-    /// <summary>The host and port to which a TCP check connects.</summary>
-    [JsonPropertyName("TCP")]
-    public string? Tcp { get; set; }
-
-    /// <summary>Whether a TCP check also performs a TLS handshake.</summary>
-    [JsonPropertyName("TCPUseTLS")]
-    public bool? TcpUseTls { get; set; }
-
-    /// <summary>The host and port to which a UDP check sends a datagram.</summary>
-    [JsonPropertyName("UDP")]
-    public string? Udp { get; set; }
-
-    /// <summary>The host and port to which an HTTP/2 ping check connects.</summary>
-    [JsonPropertyName("H2PING")]
-    public string? H2Ping { get; set; }
-
-    /// <summary>The name of the operating system service that the check monitors.</summary>
-    public string? OSService { get; set; }
-
-    /// <summary>Whether an HTTP/2 ping check uses TLS.</summary>
-    [JsonPropertyName("H2PingUseTLS")]
-    public bool? H2PingUseTls { get; set; }
-
-    /// <summary>
-    /// The maximum number of bytes of output to keep. The agent's <c>check_output_max_size</c> is the default and the
-    /// upper limit.
-    /// </summary>
-    public ulong? OutputMaxSize { get; set; }
-
-    /// <summary>
-    /// The program and arguments of a script check. Script checks must be enabled in the agent's configuration.
-    /// </summary>
-    public IReadOnlyList<string>? ScriptArgs { get; set; }
-
-    /// <summary>The container in which a Docker check runs its command.</summary>
-    [JsonPropertyName("DockerContainerID")]
-    public string? DockerContainerId { get; set; }
-
-    /// <summary>The shell in which a Docker check runs its command.</summary>
-    public string? Shell { get; set; }
-
-    /// <summary>
-    /// The host and port of a gRPC health check, optionally followed by <c>/</c> and a gRPC service name.
-    /// </summary>
-    [JsonPropertyName("GRPC")]
-    public string? Grpc { get; set; }
-
-    /// <summary>Whether a gRPC check uses TLS.</summary>
-    [JsonPropertyName("GRPCUseTLS")]
-    public bool? GrpcUseTls { get; set; }
-
-    /// <summary>The node whose health an alias check mirrors.</summary>
-    public string? AliasNode { get; set; }
-
-    /// <summary>The ID of the service instance whose health an alias check mirrors.</summary>
-    public string? AliasService { get; set; }
-
-    /// <summary>
-    /// The time to live (TTL) of a TTL check. The check becomes critical if the application sends no update for this
-    /// long.
-    /// </summary>
-    [JsonPropertyName("TTL")]
-    public TimeSpan? Ttl { get; set; }
-
-    /// <summary>
-    /// For a check of the type <c>session</c>, the name of a session on the check's node. The check becomes passing
-    /// when a session with this name is created, and critical when any such session is destroyed or invalidated.
-    /// </summary>
-    public string? SessionName { get; set; }
 }
 
 /// <summary>Changes to all requests that match the rule. See <c>HttpRouteRule.Filters</c>.</summary>
@@ -3951,14 +3813,6 @@ public sealed partial class NodeServices
     public IReadOnlyDictionary<string, ServiceInstance> Services { get => field ?? ReadOnlyDictionary<string, ServiceInstance>.Empty; set; }
 }
 
-/// <summary>A response of which only <c>ID</c> is used.</summary>
-internal sealed partial class ObjectId
-{
-    /// <summary>The UUID of the object.</summary>
-    [JsonPropertyName("ID")]
-    public string Id { get => field ?? ""; set; }
-}
-
 /// <summary>The input of the operation "Start an OIDC login".</summary>
 public sealed partial class OidcAuthUrlParameters : ApiObject
 {
@@ -4008,7 +3862,7 @@ public sealed partial class OidcCallbackParameters : ApiObject
 
 /// <summary>
 /// Defines when a proxy temporarily ejects a failing instance from load balancing (outlier detection). See
-/// <c>UpstreamConfig.PassiveHealthCheck</c>.
+/// <c>UpstreamSettings.PassiveHealthCheck</c>.
 /// </summary>
 public sealed partial class PassiveHealthCheck : ApiObject
 {
@@ -4361,7 +4215,8 @@ public sealed partial class ProxyUpstream : ApiObject
     public string? Datacenter { get; set; }
 
     /// <summary>
-    /// The address on which the proxy listens for connections to this upstream. The default is <c>127.0.0.1</c>.
+    /// The address on which the proxy listens for connections to this upstream. The default is <c>127.0.0.1</c>, and on
+    /// an IPv6 node also <c>::1</c>.
     /// </summary>
     public string? LocalBindAddress { get; set; }
 
@@ -4864,6 +4719,150 @@ public sealed partial class ServiceCheck : ApiObject
     public string? Namespace { get; set; }
 }
 
+/// <summary>
+/// One item of a collection. Several health checks for the instance. See <c>SidecarRegistration.Checks</c>.
+/// </summary>
+public sealed partial class ServiceCheckRegistration : ApiObject
+{
+    /// <summary>
+    /// The ID of the check, which must be unique on the node. By default, the agent derives the ID from the service's
+    /// ID.
+    /// </summary>
+    [JsonPropertyName("CheckID")]
+    public string CheckId { get => field ?? ""; set; }
+
+    /// <summary>The display name of the check. The name is optional only within a service definition.</summary>
+    public string Name { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The initial state, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. The default is <c>critical</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public CheckStatus Status { get; set; }
+
+    /// <summary>Your own description of the check.</summary>
+    public string? Notes { get; set; }
+
+    /// <summary>
+    /// The program and arguments of a script check. Script checks must be enabled in the agent's configuration.
+    /// </summary>
+    public IReadOnlyList<string>? ScriptArgs { get; set; }
+
+    /// <summary>
+    /// The URL that an HTTP check requests. A 2xx status is passing, 429 is a warning, and any other result is
+    /// critical.
+    /// </summary>
+    [JsonPropertyName("HTTP")]
+    public string? Http { get; set; }
+
+    /// <summary>The host and port to which an HTTP/2 ping check connects.</summary>
+    [JsonPropertyName("H2PING")]
+    public string? H2Ping { get; set; }
+
+    /// <summary>Whether an HTTP/2 ping check uses TLS. The default is <c>true</c>.</summary>
+    [JsonPropertyName("H2PingUseTLS")]
+    public bool? H2PingUseTls { get; set; }
+
+    /// <summary>The headers that an HTTP check sends, each with its values.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; set; }
+
+    /// <summary>The method of an HTTP check. The default is <c>GET</c>.</summary>
+    public string? Method { get; set; }
+
+    /// <summary>The request body that an HTTP check sends.</summary>
+    public string? Body { get; set; }
+
+    /// <summary>Stops an HTTP check from following redirects.</summary>
+    public bool? DisableRedirects { get; set; }
+
+    /// <summary>The host and port to which a TCP check connects.</summary>
+    [JsonPropertyName("TCP")]
+    public string? Tcp { get; set; }
+
+    /// <summary>Whether a TCP check also performs a TLS handshake.</summary>
+    [JsonPropertyName("TCPUseTLS")]
+    public bool? TcpUseTls { get; set; }
+
+    /// <summary>The host and port to which a UDP check sends a datagram.</summary>
+    [JsonPropertyName("UDP")]
+    public string? Udp { get; set; }
+
+    /// <summary>
+    /// The time between two runs of the check. All checks except TTL checks and alias checks need an interval.
+    /// </summary>
+    public TimeSpan? Interval { get; set; }
+
+    /// <summary>The node whose health an alias check mirrors.</summary>
+    public string? AliasNode { get; set; }
+
+    /// <summary>The ID of the service instance whose health an alias check mirrors.</summary>
+    public string? AliasService { get; set; }
+
+    /// <summary>The container in which a Docker check runs its command.</summary>
+    [JsonPropertyName("DockerContainerID")]
+    public string? DockerContainerId { get; set; }
+
+    /// <summary>The shell in which a Docker check runs its command.</summary>
+    public string? Shell { get; set; }
+
+    /// <summary>
+    /// The host and port of a gRPC health check, optionally followed by <c>/</c> and a gRPC service name.
+    /// </summary>
+    [JsonPropertyName("GRPC")]
+    public string? Grpc { get; set; }
+
+    /// <summary>Whether a gRPC check uses TLS.</summary>
+    [JsonPropertyName("GRPCUseTLS")]
+    public bool? GrpcUseTls { get; set; }
+
+    /// <summary>The name of the operating system service that the check monitors.</summary>
+    public string? OSService { get; set; }
+
+    /// <summary>The name that the check expects in the server's TLS certificate.</summary>
+    [JsonPropertyName("TLSServerName")]
+    public string? TlsServerName { get; set; }
+
+    /// <summary>Whether the check accepts a TLS certificate without verifying it.</summary>
+    [JsonPropertyName("TLSSkipVerify")]
+    public bool? TlsSkipVerify { get; set; }
+
+    /// <summary>The timeout of one run of the check.</summary>
+    public TimeSpan? Timeout { get; set; }
+
+    /// <summary>
+    /// The time to live (TTL) of a TTL check. The check becomes critical if the application sends no update for this
+    /// long.
+    /// </summary>
+    [JsonPropertyName("TTL")]
+    public TimeSpan? Ttl { get; set; }
+
+    /// <summary>The number of consecutive successes after which the check becomes passing.</summary>
+    public int? SuccessBeforePassing { get; set; }
+
+    /// <summary>
+    /// The number of consecutive failures after which the check becomes a warning. The default is
+    /// <c>FailuresBeforeCritical</c>.
+    /// </summary>
+    public int? FailuresBeforeWarning { get; set; }
+
+    /// <summary>
+    /// The number of consecutive failures after which the check becomes critical. By default, one failure is enough.
+    /// </summary>
+    public int? FailuresBeforeCritical { get; set; }
+
+    /// <summary>
+    /// The service instance is deregistered after the check has been critical for this long. By default, the instance
+    /// stays registered.
+    /// </summary>
+    public TimeSpan? DeregisterCriticalServiceAfter { get; set; }
+
+    /// <summary>
+    /// The maximum number of bytes of output to keep. The agent's <c>check_output_max_size</c> is the default and the
+    /// upper limit.
+    /// </summary>
+    public int? OutputMaxSize { get; set; }
+}
+
 /// <summary>Defines how the instance takes part in the service mesh. See <c>ServiceInstance.Connect</c>.</summary>
 public sealed partial class ServiceConnect : ApiObject
 {
@@ -4952,7 +4951,7 @@ public sealed partial class ServiceDefaultsEntry() : ConfigEntry("service-defaul
     /// <summary>
     /// Defines how this service's proxies connect to other services. You cannot also set <c>Destination</c>.
     /// </summary>
-    public UpstreamConfiguration? UpstreamConfig { get; set; }
+    public UpstreamDefaultsAndOverrides? UpstreamConfig { get; set; }
 
     /// <summary>
     /// The addresses of an external service that transparent proxies reach through a terminating gateway.
@@ -5218,7 +5217,7 @@ public sealed partial class ServiceRegistration : ApiObject
     public string? SocketPath { get; set; }
 
     /// <summary>Several health checks for the instance.</summary>
-    public IReadOnlyList<CheckDefinition>? Checks { get; set; }
+    public IReadOnlyList<ServiceCheckRegistration>? Checks { get; set; }
 
     /// <summary>The weights of the instance for load balancing, for example in DNS SRV records.</summary>
     public ServiceWeights? Weights { get; set; }
@@ -5609,7 +5608,7 @@ public sealed partial class SidecarRegistration : ApiObject
     public string? SocketPath { get; set; }
 
     /// <summary>Several health checks for the instance.</summary>
-    public IReadOnlyList<CheckDefinition>? Checks { get; set; }
+    public IReadOnlyList<ServiceCheckRegistration>? Checks { get; set; }
 
     /// <summary>The weights of the instance for load balancing, for example in DNS SRV records.</summary>
     public ServiceWeights? Weights { get; set; }
@@ -5704,9 +5703,49 @@ public sealed partial class TrustedCA : ApiObject
 }
 
 /// <summary>
-/// One item of a collection. The settings for individual upstream services. See <c>UpstreamConfiguration.Overrides</c>.
+/// Defines how this service's proxies connect to other services. See <c>ServiceDefaultsEntry.UpstreamConfig</c>.
 /// </summary>
-public sealed partial class UpstreamConfig : ApiObject
+public sealed partial class UpstreamDefaultsAndOverrides : ApiObject
+{
+    /// <summary>
+    /// The settings for individual upstream services. These settings take precedence over <c>Defaults</c>.
+    /// </summary>
+    public IReadOnlyList<UpstreamSettings>? Overrides { get; set; }
+
+    /// <summary>The settings for all upstreams of the service.</summary>
+    public UpstreamSettings? Defaults { get; set; }
+}
+
+/// <summary>
+/// Limits the connections and requests from one proxy to the upstream (circuit breaking). See
+/// <c>UpstreamSettings.Limits</c>.
+/// </summary>
+public sealed partial class UpstreamLimits : ApiObject
+{
+    /// <summary>
+    /// The maximum number of connections to the upstream. Zero does not mean unlimited. The default is chosen by the
+    /// proxy.
+    /// </summary>
+    public int? MaxConnections { get; set; }
+
+    /// <summary>
+    /// The maximum number of HTTP requests that wait for a connection. Zero does not mean unlimited. The default is
+    /// chosen by the proxy.
+    /// </summary>
+    public int? MaxPendingRequests { get; set; }
+
+    /// <summary>
+    /// The maximum number of HTTP requests in progress. Zero does not mean unlimited. The default is chosen by the
+    /// proxy.
+    /// </summary>
+    public int? MaxConcurrentRequests { get; set; }
+}
+
+/// <summary>
+/// One item of a collection. The settings for individual upstream services. See
+/// <c>UpstreamDefaultsAndOverrides.Overrides</c>.
+/// </summary>
+public sealed partial class UpstreamSettings : ApiObject
 {
     /// <summary>
     /// The name of the upstream service. An override needs a name, and <c>Defaults</c> must not have one.
@@ -5758,45 +5797,6 @@ public sealed partial class UpstreamConfig : ApiObject
     /// The value <c>exact_balance</c> makes Envoy spread outbound connections evenly over its worker threads.
     /// </summary>
     public string? BalanceOutboundConnections { get; set; }
-}
-
-/// <summary>
-/// Defines how this service's proxies connect to other services. See <c>ServiceDefaultsEntry.UpstreamConfig</c>.
-/// </summary>
-public sealed partial class UpstreamConfiguration : ApiObject
-{
-    /// <summary>
-    /// The settings for individual upstream services. These settings take precedence over <c>Defaults</c>.
-    /// </summary>
-    public IReadOnlyList<UpstreamConfig>? Overrides { get; set; }
-
-    /// <summary>The settings for all upstreams of the service.</summary>
-    public UpstreamConfig? Defaults { get; set; }
-}
-
-/// <summary>
-/// Limits the connections and requests from one proxy to the upstream (circuit breaking). See
-/// <c>UpstreamConfig.Limits</c>.
-/// </summary>
-public sealed partial class UpstreamLimits : ApiObject
-{
-    /// <summary>
-    /// The maximum number of connections to the upstream. Zero does not mean unlimited. The default is chosen by the
-    /// proxy.
-    /// </summary>
-    public int? MaxConnections { get; set; }
-
-    /// <summary>
-    /// The maximum number of HTTP requests that wait for a connection. Zero does not mean unlimited. The default is
-    /// chosen by the proxy.
-    /// </summary>
-    public int? MaxPendingRequests { get; set; }
-
-    /// <summary>
-    /// The maximum number of HTTP requests in progress. Zero does not mean unlimited. The default is chosen by the
-    /// proxy.
-    /// </summary>
-    public int? MaxConcurrentRequests { get; set; }
 }
 
 /// <summary>

@@ -76,7 +76,7 @@ public partial class KeyValueClient
     /// false. With the index 0, the key must not exist. The entry's flags and expiry are kept unless the options
     /// replace them. <c>PUT /v1/kv/{key}?cas</c>.
     /// </summary>
-    public virtual Task<bool> TryPutAsync(
+    public virtual Task<ConditionalWriteResult> TryPutAsync(
         KeyValueEntry entry,
         PutKeyOptions? options = null,
         CancellationToken cancellationToken = default
@@ -89,7 +89,7 @@ public partial class KeyValueClient
             .WithNumber("flags", options?.Flags is null ? entry.Flags : null)
             .WithTime("expires-at", options is null or { Ttl: null, ExpiresAt: null } ? entry.ExpiresAt : null)
             .WithBytes(entry.Value);
-        return Transport.QueryAsync<bool>(request, cancellationToken).ValueAsync();
+        return Transport.TryWriteAsync(request, cancellationToken);
     }
 
     /// <summary>

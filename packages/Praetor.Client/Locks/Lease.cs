@@ -21,7 +21,8 @@ public abstract class Lease : IAsyncDisposable
     /// <summary>
     /// Higher for each later holder. A process can be paused after it has checked <see cref="IsHeld"/>, so a protected
     /// resource should reject an index below the highest that it has seen. After a snapshot is restored into new
-    /// servers, the index continues from the snapshot's.
+    /// servers, the index continues from the snapshot's. Do not compare the indexes of a semaphore's slots, because
+    /// several holders are valid at once.
     /// </summary>
     public abstract ulong FencingIndex { get; }
 

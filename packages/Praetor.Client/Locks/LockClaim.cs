@@ -23,7 +23,7 @@ internal sealed class LockClaim(string key, LockOptions options, TimeProvider ti
     )
     {
         var found = await client.KeyValue.GetAsync(key, query, cancellationToken).ConfigureAwait(false);
-        return found.With<IReadOnlyList<KeyValueEntry>>(found.Value is null ? [] : [found.Value]);
+        return found.WithValue<IReadOnlyList<KeyValueEntry>>(found.Value is null ? [] : [found.Value]);
     }
 
     public bool IsFree(IReadOnlyList<KeyValueEntry> entries)

@@ -61,15 +61,15 @@ public class LockClient
     public virtual Task<Lease> AcquireSemaphoreAsync(
         string prefix,
         int limit,
-        LockOptions? options = null,
+        SemaphoreOptions? options = null,
         CancellationToken cancellationToken = default
     )
     {
         ArgumentException.ThrowIfNullOrEmpty(prefix);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        options = options?.Copy() ?? new();
+        options ??= new();
         var claim = new SemaphoreClaim(prefix.TrimEnd('/') + "/", limit, options.Value);
-        return ContendAsync(claim, options, IsOutage, cancellationToken);
+        return ContendAsync(claim, new() { SessionTtl = options.SessionTtl }, IsOutage, cancellationToken);
     }
 
     /// <summary>

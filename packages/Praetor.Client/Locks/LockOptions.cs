@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-/// <summary>How a lock or a slot of a semaphore is held.</summary>
+/// <summary>How a lock is held.</summary>
 public sealed class LockOptions
 {
     /// <summary>Stored in the holder's key for others to read, such as the address of a leader.</summary>
@@ -14,7 +14,6 @@ public sealed class LockOptions
 
     /// <summary>
     /// How long a lock that was lost, not released, stays free so that its holder can stop; 15 seconds by default.
-    /// Semaphores have none.
     /// </summary>
     public TimeSpan LockDelay { get; set; } = TimeSpan.FromSeconds(15);
 

@@ -145,9 +145,10 @@ internal sealed class SessionLease(PraetorClient client, ApiTransport transport,
         };
         var sent = transport.Time.GetTimestamp();
         // This request also opens the connection that the renewals will use.
-        _sessionId = await client
+        var created = await client
             .Sessions.CreateAsync(session, new() { IsRenewal = true }, cancellationToken)
             .ConfigureAwait(false);
+        _sessionId = created.Id;
         Extend(sent);
         _renewing = RenewAsync();
     }

@@ -66,38 +66,34 @@ public partial class ConfigEntryClient
     /// Writes a config entry if the stored one still has its <see cref="ConfigEntry.ModifyIndex"/>, and otherwise
     /// returns false. With the index 0, the config entry must not exist. <c>PUT /v1/config?cas</c>.
     /// </summary>
-    public virtual Task<bool> TryPutAsync(
+    public virtual Task<ConditionalWriteResult> TryPutAsync(
         ConfigEntry entry,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport
-            .QueryAsync<bool>(
-                CreateWrite(entry, OptionRules.ConfigEntriesTryPut.Check(options)).WithNumber("cas", entry.ModifyIndex),
-                cancellationToken
-            )
-            .ValueAsync();
+        Transport.TryWriteAsync(
+            CreateWrite(entry, OptionRules.ConfigEntriesTryPut.Check(options)).WithNumber("cas", entry.ModifyIndex),
+            cancellationToken
+        );
 
     /// <summary>
     /// Deletes a config entry if it still has this index, and otherwise returns false.
     /// <c>DELETE /v1/config/{kind}/{name}?cas</c>.
     /// </summary>
-    public virtual Task<bool> TryDeleteAsync(
+    public virtual Task<ConditionalWriteResult> TryDeleteAsync(
         string kind,
         string name,
         ulong modifyIndex,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     ) =>
-        Transport
-            .QueryAsync<bool>(
-                new ApiRequest(HttpMethod.Delete, "config/", OptionRules.ConfigEntriesTryDelete.Check(options))
-                    .For(kind)
-                    .For(name)
-                    .WithNumber("cas", modifyIndex),
-                cancellationToken
-            )
-            .ValueAsync();
+        Transport.TryWriteAsync(
+            new ApiRequest(HttpMethod.Delete, "config/", OptionRules.ConfigEntriesTryDelete.Check(options))
+                .For(kind)
+                .For(name)
+                .WithNumber("cas", modifyIndex),
+            cancellationToken
+        );
 
     private static ApiRequest CreateWrite(ConfigEntry entry, RequestOptions? options) =>
         new ApiRequest(HttpMethod.Put, "config", options).WithJson(ApiRequest.Require(entry).ToJson());

@@ -19,6 +19,16 @@ internal static class ApiResults
         return new();
     }
 
+    public static async Task<ConditionalWriteResult> TryWriteAsync(
+        this ApiTransport transport,
+        ApiRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await transport.QueryAsync<bool>(request, cancellationToken).ConfigureAwait(false);
+        return new() { IsApplied = response.Value };
+    }
+
     /// <summary>An endpoint reports a missing object with status 404, the body <c>null</c>, or an error code.</summary>
     public static async Task<QueryResult<T?>> FindAsync<T>(
         this ApiTransport transport,
@@ -30,7 +40,7 @@ internal static class ApiResults
         try
         {
             var response = await transport.SendAsync(request, cancellationToken).ConfigureAwait(false);
-            return response.With(IsNull(response.Value) ? null : ApiJson.Decode<T>(response.Value));
+            return response.WithValue(IsNull(response.Value) ? null : ApiJson.Decode<T>(response.Value));
         }
         catch (PraetorException failure) when (failure.IsMissingObject)
         {
@@ -50,7 +60,7 @@ internal static class ApiResults
         var items = IsNull(response.Value) ? [] : ApiJson.Decode<T[]>(response.Value);
         return Array.Exists(items, it => it is null)
             ? throw ApiJson.CreateUnreadableError("An item is null.")
-            : response.With<IReadOnlyList<T>>(items);
+            : response.WithValue<IReadOnlyList<T>>(items);
     }
 
     public static async Task<QueryResult<TOther>> SelectAsync<T, TOther>(
@@ -59,7 +69,7 @@ internal static class ApiResults
     )
     {
         var result = await call.ConfigureAwait(false);
-        return result.With(select(result.Value));
+        return result.WithValue(select(result.Value));
     }
 
     public static async Task<T> ValueAsync<T>(this Task<QueryResult<T>> call) =>

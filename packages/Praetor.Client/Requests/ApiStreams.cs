@@ -19,8 +19,8 @@ internal static class ApiStreams
         CancellationToken cancellationToken
     )
     {
-        var (body, index) = await OpenAsync(transport, request, cancellationToken).ConfigureAwait(false);
-        using (body)
+        var response = await OpenAsync(transport, request, cancellationToken).ConfigureAwait(false);
+        using (var body = response.Value)
         {
             var timeout = request.TimeoutWith(Timeout.InfiniteTimeSpan);
             var buffer = new byte[ChunkBytes];
@@ -30,7 +30,7 @@ internal static class ApiStreams
             }
         }
 
-        return index;
+        return response.Index;
     }
 
     /// <summary>
@@ -115,7 +115,7 @@ internal static class ApiStreams
             .SendAsync(request with { Download = it => content = it }, cancellationToken)
             .ConfigureAwait(false);
         // A successful call has set the content. The stream must reach the caller, who closes it.
-        return result.With(await content!.ReadAsStreamAsync(CancellationToken.None).ConfigureAwait(false));
+        return result.WithValue(await content!.ReadAsStreamAsync(CancellationToken.None).ConfigureAwait(false));
     }
 
     private static async Task<int> ReadAsync(

@@ -131,7 +131,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         {
             var response = await RequestAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
             Metrics.RecordRequest(request, Time.GetElapsedTime(started), null);
-            return response with { Agent = agent };
+            return response.WithAgent(agent);
         }
         catch (PraetorException failure)
         {

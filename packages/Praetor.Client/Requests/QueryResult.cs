@@ -1,12 +1,16 @@
 namespace Praetor.Client;
 
 /// <summary>The response to a read, with what its headers say about it.</summary>
-/// <param name="Value">What was read.</param>
-/// <param name="Index">
-/// For <see cref="QueryOptions.WaitIndex"/> (<c>X-Consul-Index</c>); 0 if the endpoint has none.
-/// </param>
-public sealed record QueryResult<T>(T Value, ulong Index)
+/// <param name="value">What was read.</param>
+/// <param name="index">The value of <see cref="Index"/>.</param>
+public sealed class QueryResult<T>(T value, ulong index)
 {
+    /// <summary>What was read.</summary>
+    public T Value { get; } = value;
+
+    /// <summary>For <see cref="QueryOptions.WaitIndex"/> (<c>X-Consul-Index</c>); 0 if the endpoint has none.</summary>
+    public ulong Index { get; } = index;
+
     /// <summary>Whether the responding server knew a leader (<c>X-Consul-KnownLeader</c>).</summary>
     public bool KnownLeader { get; init; }
 
@@ -34,15 +38,25 @@ public sealed record QueryResult<T>(T Value, ulong Index)
     /// <summary>A hash of the response. A change of ACL permissions changes a response without a new index.</summary>
     internal int Fingerprint { get; init; }
 
-    internal QueryResult<TOther> With<TOther>(TOther value) =>
-        new(value, Index)
+    /// <summary>
+    /// Returns a copy with another value. Use it to convert a result inside the read of a watch, because the copy keeps
+    /// what the watch needs to detect a change.
+    /// </summary>
+    public QueryResult<TOther> WithValue<TOther>(TOther value) => Copy(value, Index, Agent);
+
+    internal QueryResult<T> WithIndex(ulong index) => Copy(Value, index, Agent);
+
+    internal QueryResult<T> WithAgent(int agent) => Copy(Value, Index, agent);
+
+    private QueryResult<TOther> Copy<TOther>(TOther value, ulong index, int agent) =>
+        new(value, index)
         {
             KnownLeader = KnownLeader,
             LastContact = LastContact,
             IsFilteredByAcls = IsFilteredByAcls,
             CacheAge = CacheAge,
             IsOutdated = IsOutdated,
-            Agent = Agent,
+            Agent = agent,
             Fingerprint = Fingerprint,
         };
 }

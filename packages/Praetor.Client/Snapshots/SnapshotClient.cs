@@ -13,19 +13,20 @@ public partial class SnapshotClient
     /// </summary>
     /// <param name="destination">The stream, which stays open. If the call fails, discard what was written.</param>
     /// <param name="options">The timeout limits each wait for data. Its default is 15 minutes for this call.</param>
-    public virtual Task<ulong> SaveAsync(
+    public virtual async Task<SaveSnapshotResult> SaveAsync(
         Stream destination,
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
-    ) =>
-        Transport.DownloadAsync(
-            new ApiRequest(HttpMethod.Get, "snapshot", OptionRules.SnapshotsSave.Check(options))
-            {
-                DefaultTimeout = DefaultTimeout,
-            },
-            ApiRequest.Require(destination),
-            cancellationToken
-        );
+    )
+    {
+        ArgumentNullException.ThrowIfNull(destination);
+        var request = new ApiRequest(HttpMethod.Get, "snapshot", OptionRules.SnapshotsSave.Check(options))
+        {
+            DefaultTimeout = DefaultTimeout,
+        };
+        var index = await Transport.DownloadAsync(request, destination, cancellationToken).ConfigureAwait(false);
+        return new() { Index = index };
+    }
 
     /// <summary>
     /// Replaces the whole state of the datacenter, including its ACL tokens, with a snapshot. All changes since the

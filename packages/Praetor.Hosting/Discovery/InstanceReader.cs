@@ -213,10 +213,7 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
         // The client has already tried its other addresses. Outdated instances are still better than none.
         return found.IsOutdated && HasHealthy(LastKnown(service))
             ? throw new PraetorNoLeaderException("No agent reaches a server that has contact with a leader.")
-            : found with
-            {
-                Value = MovedInstances.KeepNewest(found.Value),
-            };
+            : found.WithValue<IReadOnlyList<ServiceEntry>>(MovedInstances.KeepNewest(found.Value));
     }
 
     /// <summary>Sends a blocking query if there is a connection for it, and polls otherwise.</summary>

@@ -35,7 +35,7 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
     public async Task Classes_have_a_property_for_every_field_that_the_agent_sends()
     {
         var node = await RegisterAsync();
-        var session = await _client.Sessions.CreateAsync(new() { Ttl = TimeSpan.FromHours(1) });
+        var session = (await _client.Sessions.CreateAsync(new() { Ttl = TimeSpan.FromHours(1) })).Id;
         var (local, catalog, health) = (_client.Agent, _client.Catalog, _client.Health);
         var reads = new Dictionary<string, object?>
         {
@@ -85,7 +85,7 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
 
     private async Task<string> RegisterAsync()
     {
-        var check = new CheckDefinition { Ttl = TimeSpan.FromHours(1), Status = CheckStatus.Passing };
+        var check = new ServiceCheckRegistration { Ttl = TimeSpan.FromHours(1), Status = CheckStatus.Passing };
         await _client.Agent.RegisterServiceAsync(
             new()
             {

@@ -56,15 +56,17 @@ public sealed class MeshTests(AgentProcess agent) : IClassFixture<AgentProcess>
     public async Task Intention_with_an_ID_is_changed_matched_and_deleted()
     {
         var intentions = _client.Intentions;
-        var id = await intentions.CreateWithIdAsync(
-            new()
-            {
-                SourceName = "a",
-                DestinationName = "b",
-                SourceType = "consul",
-                Action = "allow",
-            }
-        );
+        var id = (
+            await intentions.CreateWithIdAsync(
+                new()
+                {
+                    SourceName = "a",
+                    DestinationName = "b",
+                    SourceType = "consul",
+                    Action = "allow",
+                }
+            )
+        ).Id;
         var intention = (await intentions.GetByIdAsync(id)).Value!;
         intention.Action = "deny";
         await intentions.UpdateByIdAsync(id, intention);

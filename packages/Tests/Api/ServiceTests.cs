@@ -12,7 +12,7 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
         await using var target = await Gateway.StartAsync(agent);
         target.Fault = it =>
             Gateway.Respond(HttpMethods.IsPost(it.Method) && it.Headers["X-Probe"] == "1" ? 200 : 500, "");
-        var check = new CheckDefinition
+        var check = new ServiceCheckRegistration
         {
             Http = $"{target.Address}",
             Method = "POST",
@@ -178,14 +178,16 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
     public async Task Prepared_query_is_written_back_and_its_result_is_cached()
     {
         var queries = _client.PreparedQueries;
-        var id = await queries.CreateAsync(
-            new()
-            {
-                Name = "servers",
-                Service = new() { Service = "consul" },
-                Dns = new() { Ttl = TimeSpan.FromSeconds(10) },
-            }
-        );
+        var id = (
+            await queries.CreateAsync(
+                new()
+                {
+                    Name = "servers",
+                    Service = new() { Service = "consul" },
+                    Dns = new() { Ttl = TimeSpan.FromSeconds(10) },
+                }
+            )
+        ).Id;
         await queries.UpdateAsync(id, (await queries.GetAsync(id)).Value!);
         Assert.Equal(TimeSpan.FromSeconds(10), (await queries.ExplainAsync("servers")).Value.Dns?.Ttl);
 
@@ -213,7 +215,7 @@ public sealed class ServiceTests(AgentProcess agent) : IClassFixture<AgentProces
     [Fact]
     public async Task Key_is_locked_with_flags_and_deleted_by_its_index()
     {
-        var session = await _client.Sessions.CreateAsync(new() { LockDelay = TimeSpan.FromSeconds(3) });
+        var session = (await _client.Sessions.CreateAsync(new() { LockDelay = TimeSpan.FromSeconds(3) })).Id;
         Assert.True(
             await _client.KeyValue.TryAcquireAsync("held", "1"u8.ToArray(), session, new() { Flags = ulong.MaxValue })
         );

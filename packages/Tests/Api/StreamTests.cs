@@ -19,7 +19,7 @@ public sealed class StreamTests(AgentProcess agent) : IClassFixture<AgentProcess
         using var snapshot = new MemoryStream();
         using (var client = WithDeadFirstAddress())
         {
-            Assert.NotEqual(0ul, await client.Snapshots.SaveAsync(snapshot));
+            Assert.NotEqual(0ul, (await client.Snapshots.SaveAsync(snapshot)).Index);
         }
 
         await _client.KeyValue.PutStringAsync("state", "changed");
