@@ -41,19 +41,13 @@ internal sealed partial class AntiEntropyLoop(
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(15);
 
     private readonly CatalogWriter _writer = new(local, link, localNode, tokens, metrics, logger);
+    private readonly SyncSchedule _schedule = new(settings.Interval, random);
     private readonly WakeSignal _wake = new(time);
     private readonly RateLimitedLog _failed = new(time, FailureLogInterval);
     private readonly long _started = time.GetTimestamp();
     private volatile bool _comparesSoon;
     private volatile string? _rejection;
     private volatile bool _isCutOff;
-    private TimeSpan _fullDue;
-    private TimeSpan _retryDue;
-    private int _failures;
-    private bool _readsFromLeader = true;
-
-    // Whether this agent owned the node in the last full sync to which the servers responded.
-    private bool _hasNode;
 
     // Whether the current full sync may see only some of the node's catalog records.
     private bool _isPartial;
@@ -146,18 +140,14 @@ internal sealed partial class AntiEntropyLoop(
         if (_comparesSoon)
         {
             _comparesSoon = false;
-            _readsFromLeader = true;
-            // Add jitter, because all agents of the datacenter see the event at the same time.
-            var soon = Now + SyncTiming.Soon(members(), random);
-            _retryDue = soon < _retryDue ? soon : _retryDue;
-            _fullDue = soon < _fullDue ? soon : _fullDue;
+            _schedule.CompareSoon(Now, members());
         }
 
         var flushes = TakeFlushes(isEnded: false);
         try
         {
             // If a client is waiting, retry now, even if the last attempt has just failed.
-            if (Now >= _retryDue || flushes.Count > 0)
+            if (!_schedule.IsWaiting(Now) || flushes.Count > 0)
             {
                 await SyncAsync(stopping);
             }
@@ -170,44 +160,42 @@ internal sealed partial class AntiEntropyLoop(
 
     private async ValueTask SyncAsync(CancellationToken stopping)
     {
-        // After a failure it is unknown which requests were applied, so a full sync is needed.
-        var isFull = _failures > 0 || Now >= _fullDue;
+        var isFull = _schedule.NeedsFullSync(Now);
         var error = isFull ? await CompareAsync(stopping) : null;
         _rejection = error is { Kind: RpcErrorKind.Other or RpcErrorKind.PermissionDenied } ? error.Text : null;
-        _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Other);
-        // Write even if the read was denied, because the services' tokens may be valid when the agent token is not.
-        // Also write if the read was rate-limited. Another process on this host can exhaust the servers' memory for
-        // replies, and that must not block health updates.
-        var outcome =
-            error is null or { Kind: RpcErrorKind.PermissionDenied }
-            || (_hasNode && error.Kind == RpcErrorKind.RateLimited)
-                ? await _writer.WriteChangesAsync(stopping)
-                : null;
-        error ??= outcome?.Unreachable;
-        _isCutOff = _failures > 0 && error?.Kind == RpcErrorKind.Unavailable;
-        var retry = SyncTiming.Retry(members(), random);
-        if (error is null)
+        var outcome = _schedule.RecordComparison(error?.Kind) ? await _writer.WriteChangesAsync(stopping) : null;
+        if ((error ?? outcome?.Unreachable) is { } failure)
         {
-            _failures = 0;
-            _readsFromLeader &= !isFull;
-            _retryDue = TimeSpan.Zero;
-            _fullDue = isFull ? Now + SyncTiming.NextFull(settings.Interval, members(), random) : _fullDue;
-            _fullDue = outcome is { HasFailures: true } && Now + retry < _fullDue ? Now + retry : _fullDue;
-            return;
+            RecordFailure(failure);
+        }
+        else
+        {
+            RecordSuccess(isFull, outcome is { HasFailures: true });
         }
 
-        if (error.Kind == RpcErrorKind.LeaderUnavailable)
-        {
-            retry = SyncTiming.RetryWithoutLeader(_failures, retry);
-        }
+        _isCutOff = _schedule.IsCutOff;
+    }
 
+    private void RecordFailure(RpcError failure)
+    {
+        _schedule.RecordFailure(failure.Kind, Now, members());
         if (_failed.IsDue(out _))
         {
-            LogFailed(logger, error.Text);
+            LogFailed(logger, failure.Text);
+        }
+    }
+
+    private void RecordSuccess(bool isFull, bool hasRejections)
+    {
+        if (isFull)
+        {
+            _schedule.RecordFullSync(Now, members());
         }
 
-        _failures++;
-        _retryDue = Now + retry;
+        if (hasRejections)
+        {
+            _schedule.RecordRejections(Now, members());
+        }
     }
 
     /// <summary>Marks the local entries that differ from the catalog.</summary>
@@ -222,9 +210,7 @@ internal sealed partial class AntiEntropyLoop(
             Datacenter = current.Datacenter,
             Node = current.Name,
             Token = tokens().OwnToken,
-            // A server that has just started or joined serves stale reads before it has the whole state. The agent
-            // would then register existing services again, and overwrite tags that other clients have changed.
-            AllowStale = !_readsFromLeader && _failures == 0,
+            AllowStale = _schedule.State == SyncState.Confirmed,
             MaxStaleDuration = StaleMax,
         };
         _isPartial = tokens().AreEnforced;
@@ -316,12 +302,12 @@ internal sealed partial class AntiEntropyLoop(
             return TimeSpan.MaxValue;
         }
 
-        if (_failures > 0)
+        var full = _schedule.FullSyncDue - Now;
+        if (_schedule.State == SyncState.Retrying)
         {
-            return _retryDue - Now;
+            return full;
         }
 
-        var full = _fullDue - Now;
         return local.View.NextOutputDue - now() is { } output && output < full ? output : full;
     }
 
