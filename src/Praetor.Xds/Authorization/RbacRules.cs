@@ -21,6 +21,19 @@ namespace Praetor.Xds.Authorization;
 /// </item>
 /// <item>A source whose intention cannot be expressed is denied, with a note.</item>
 /// </list>
+/// The default action decides the RBAC action, and therefore whether a policy matches the allowed or the denied
+/// requests. This truth table says which requests of a source a policy matches:
+/// <code>
+/// What decides the request                  Default deny          Default allow
+///                                           (a match allows)      (a match denies)
+/// No intention, or no fitting permission    none                  none
+/// allow                                     all                   none
+/// allow with a JWT requirement              those with the JWT    those without the JWT
+/// deny                                      none                  all
+/// An intention that cannot be expressed     none                  all
+/// </code>
+/// The rows for allow and deny hold for an intention's action, and for the requests that a permission is the first to
+/// fit. The JWT requirement of an intention applies in addition to its permissions.
 /// </remarks>
 /// <param name="context">Provides the default action and collects notes.</param>
 /// <param name="subject">Names the intentions in notes.</param>
