@@ -81,16 +81,22 @@ internal sealed class AliasChecks(
             return;
         }
 
-        using var late = new ResettableTimeout(TokensWaitMax, time, stopping);
-        var ofNode = AliasHealth.FindNodeFailure(view, FindInnerResult);
+        using var timeout = new ResettableTimeout(TokensWaitMax, time, stopping);
+        var nodeFailure = AliasHealth.FindNodeFailure(view, FindInnerResult);
         foreach (var entry in view.AliasChecks)
         {
             var found = IsRemote(entry)
                 ? FindRemoteResult(entry)
-                : await AsSeenAsync(
-                    AliasHealth.ComputeResult(view, entry.Check.CheckID, GetCheckType(entry), ofNode, FindInnerResult),
+                : await HideForbiddenOutputAsync(
+                    AliasHealth.ComputeResult(
+                        view,
+                        entry.Check.CheckID,
+                        GetCheckType(entry),
+                        nodeFailure,
+                        FindInnerResult
+                    ),
                     entry,
-                    late
+                    timeout
                 );
             if (found is { } result)
             {
@@ -103,7 +109,11 @@ internal sealed class AliasChecks(
     /// An alias check from the API shows the names and outputs of other checks only if its token may read them. The
     /// status is always shown.
     /// </summary>
-    private async ValueTask<ProbeResult> AsSeenAsync(AliasResult found, CheckEntry entry, ResettableTimeout late)
+    private async ValueTask<ProbeResult> HideForbiddenOutputAsync(
+        AliasResult found,
+        CheckEntry entry,
+        ResettableTimeout timeout
+    )
     {
         if (entry.Source == EntrySource.File || !found.Quoted.Any())
         {
@@ -114,7 +124,7 @@ internal sealed class AliasChecks(
         {
             var token = entry.Token.Length > 0 ? entry.Token : tokens.AgentTokens[AgentTokenKind.Default];
             if (
-                (await tokens.ResolveAsync(token, late.Token)).TryGet(out var permissions, out _)
+                (await tokens.ResolveAsync(token, timeout.Token)).TryGet(out var permissions, out _)
                 && found.Quoted.All(it =>
                     it.ServiceID.Length > 0
                         ? permissions.CanReadService(it.ServiceName)
@@ -125,7 +135,7 @@ internal sealed class AliasChecks(
                 return found.Result;
             }
         }
-        catch (OperationCanceledException) when (late.IsOver)
+        catch (OperationCanceledException) when (timeout.IsOver)
         {
             // The permissions are unknown, so the output is hidden.
         }

@@ -31,21 +31,22 @@ internal static class AliasHealth
     /// <param name="view">The agent's services and checks.</param>
     /// <param name="aliasId">The alias check.</param>
     /// <param name="type">What it aliases.</param>
-    /// <param name="ofNode">The <see cref="FindNodeFailure"/> of this view.</param>
+    /// <param name="nodeFailure">The <see cref="FindNodeFailure"/> of this view.</param>
     /// <param name="remote">Returns the result of a remote alias, or null for a local alias.</param>
     public static AliasResult ComputeResult(
         LocalView view,
         string aliasId,
         CheckType type,
-        AliasResult? ofNode,
+        AliasResult? nodeFailure,
         Func<CheckEntry, ProbeResult?> remote
     )
     {
         // At equal severity, prefer the service's failure, because the node's failure may come from this same alias.
-        var ofService = FindFailure(view, type, owners: [""], remote);
+        var serviceFailure = FindFailure(view, type, owners: [""], remote);
         var isNodeWorse =
-            ofNode?.Result.Status == HealthStatus.Critical && ofService?.Result.Status != HealthStatus.Critical;
-        var failure = isNodeWorse ? ofNode : ofService ?? ofNode;
+            nodeFailure?.Result.Status == HealthStatus.Critical
+            && serviceFailure?.Result.Status != HealthStatus.Critical;
+        var failure = isNodeWorse ? nodeFailure : serviceFailure ?? nodeFailure;
         return failure ?? new(Passing(view.ChecksFor(type.AliasService).Any(it => it.Check.CheckID != aliasId)), []);
     }
 

@@ -16,14 +16,14 @@ internal static class ProblemFindings
             .Select(static same =>
                 same.Key.Kind switch
                 {
-                    AgentProblem.Rejected => ReportRejected([.. same]),
-                    AgentProblem.CutOff => ReportCutOff([.. same]),
-                    _ => ReportDns([.. same]),
+                    AgentProblem.Rejected => DescribeRejected([.. same]),
+                    AgentProblem.CutOff => DescribeCutOff([.. same]),
+                    _ => DescribeDns([.. same]),
                 }
             );
 
     /// <summary>A cluster that never had a DNS token may not use DNS, so that is only a warning.</summary>
-    public static Finding ReportDns(List<AgentProblem> same)
+    public static Finding DescribeDns(List<AgentProblem> same)
     {
         var isMissing = same[0].Kind == AgentProblem.DnsTokenMissing;
         return new Finding
@@ -42,7 +42,7 @@ internal static class ProblemFindings
         };
     }
 
-    private static Finding ReportRejected(List<AgentProblem> same)
+    private static Finding DescribeRejected(List<AgentProblem> same)
     {
         var subject = same[0].Service.Length > 0 ? $"The service {same[0].Service}" : "The local state";
         return new Finding
@@ -60,7 +60,7 @@ internal static class ProblemFindings
         };
     }
 
-    private static Finding ReportCutOff(List<AgentProblem> same) =>
+    private static Finding DescribeCutOff(List<AgentProblem> same) =>
         new()
         {
             Severity = HealthStatus.Critical,

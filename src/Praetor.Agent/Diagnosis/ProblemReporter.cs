@@ -20,7 +20,7 @@ public sealed partial class ProblemReporter(LocalAgent agent, ILogger<ProblemRep
             var dns = problems.Find(static it => it.Kind != AgentProblem.Rejected);
             if (dns is not null && dns.Kind != loggedKind)
             {
-                var finding = ProblemFindings.ReportDns([dns]);
+                var finding = ProblemFindings.DescribeDns([dns]);
                 LogDnsCannotResolve(logger, finding.Detail, finding.Remedy);
             }
 

@@ -81,7 +81,7 @@ public sealed partial class RemoteServerLink
         {
             if (
                 alive.FirstOrDefault(it => it.Address == server) is { } member
-                && await _remote.FindFaultAsync(member, ServerProbe.ResponseTimeMax, _time, cancellationToken)
+                && await _remote.FindFaultAsync(member, SingleProbe.ResponseTimeMax, _time, cancellationToken)
                     == ServerFault.None
             )
             {

@@ -63,7 +63,7 @@ public sealed partial class RemoteServerLink : IServerLink, IDisposable
         _choice = new(random);
         Probes = new(
             _ => _alive,
-            (it, ended) => remote.FindFaultAsync(it, ServerProbe.ResponseTimeMax, time, ended),
+            (it, ended) => remote.FindFaultAsync(it, SingleProbe.ResponseTimeMax, time, ended),
             _jitter,
             time,
             logger

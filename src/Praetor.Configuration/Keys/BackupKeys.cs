@@ -8,7 +8,7 @@ internal static class BackupKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly ConfigKey<bool> Enabled = LimitToServers(
+    public static readonly ConfigKey<bool> Enabled = MarkForServers(
         Keys.Bool(
             "backups.enabled",
             true,
@@ -16,16 +16,16 @@ internal static class BackupKeys
         )
     );
 
-    public static readonly ConfigKey<GoDuration> Interval = LimitToServers(
+    public static readonly ConfigKey<GoDuration> Interval = MarkForServers(
         Keys.Duration("backups.interval", "1h", "The time between automatic backups.").Explain("The minimum is 1s.")
     );
 
-    public static readonly ConfigKey<int> Retain = LimitToServers(
+    public static readonly ConfigKey<int> Retain = MarkForServers(
         Keys.Integer("backups.retain", 30, "The number of backups to keep. 0 keeps all backups.")
             .Explain("The minimum is 0.")
     );
 
-    public static readonly ConfigKey<string> LocalPath = LimitToServers(
+    public static readonly ConfigKey<string> LocalPath = MarkForServers(
         Keys.Text(
             "backups.local_path",
             "",
@@ -34,7 +34,7 @@ internal static class BackupKeys
         )
     );
 
-    public static readonly ConfigKey<string> Bucket = LimitToServers(
+    public static readonly ConfigKey<string> Bucket = MarkForServers(
         Keys.Text(
             "backups.s3.bucket",
             "",
@@ -42,7 +42,7 @@ internal static class BackupKeys
         )
     );
 
-    public static readonly ConfigKey<string> KeyPrefix = LimitToServers(
+    public static readonly ConfigKey<string> KeyPrefix = MarkForServers(
         Keys.Text(
                 "backups.s3.key_prefix",
                 "consul-snapshot",
@@ -51,7 +51,7 @@ internal static class BackupKeys
             .Explain("An empty value means no prefix.")
     );
 
-    public static readonly ConfigKey<string> Region = LimitToServers(
+    public static readonly ConfigKey<string> Region = MarkForServers(
         Keys.Text(
             "backups.s3.region",
             "",
@@ -59,11 +59,11 @@ internal static class BackupKeys
         )
     );
 
-    public static readonly ConfigKey<string> Endpoint = LimitToServers(
+    public static readonly ConfigKey<string> Endpoint = MarkForServers(
         Keys.Text("backups.s3.endpoint", "", "The URL of an S3-compatible object store to use instead of AWS.")
     );
 
-    public static readonly ConfigKey<bool> ForcePathStyle = LimitToServers(
+    public static readonly ConfigKey<bool> ForcePathStyle = MarkForServers(
         Keys.Bool(
             "backups.s3.force_path_style",
             false,
@@ -71,7 +71,7 @@ internal static class BackupKeys
         )
     );
 
-    public static readonly ConfigKey<bool> Encryption = LimitToServers(
+    public static readonly ConfigKey<bool> Encryption = MarkForServers(
         Keys.Bool(
             "backups.s3.server_side_encryption",
             false,
@@ -79,11 +79,11 @@ internal static class BackupKeys
         )
     );
 
-    public static readonly ConfigKey<string> KmsKey = LimitToServers(
+    public static readonly ConfigKey<string> KmsKey = MarkForServers(
         Keys.Text("backups.s3.kms_key", "", "Asks the object store to encrypt the backups with this AWS KMS key.")
     );
 
-    public static readonly ConfigKey<string> AccessKeyId = LimitToServers(
+    public static readonly ConfigKey<string> AccessKeyId = MarkForServers(
         Keys.Text(
             "backups.s3.access_key_id",
             "",
@@ -91,11 +91,11 @@ internal static class BackupKeys
         )
     );
 
-    public static readonly ConfigKey<string> SecretAccessKey = LimitToServers(
+    public static readonly ConfigKey<string> SecretAccessKey = MarkForServers(
         Keys.Text("backups.s3.secret_access_key", "", "The secret of the AWS access key.").Secret()
     );
 
     public static KeyGroup Group => Keys;
 
-    private static ConfigKey<T> LimitToServers<T>(ConfigKey<T> key) => key.ServerOnly().HasEffect();
+    private static ConfigKey<T> MarkForServers<T>(ConfigKey<T> key) => key.ServerOnly().HasEffect();
 }

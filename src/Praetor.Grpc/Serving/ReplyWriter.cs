@@ -22,7 +22,7 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
         IHttpResponseBodyFeature
 {
     /// <summary>The size of an HTTP/2 frame. A service that buffers messages flushes at this size.</summary>
-    public const int SliceLength = CallLimits.FreeBytes;
+    public const int SliceLength = CallLimits.UnchargedBytesMax;
 
     // A slice of buffered messages and one more small message are outside of the budget.
     private const int FreeLength = 2 * SliceLength;
@@ -119,7 +119,11 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     )
     {
         Reserve(bytes.Length);
-        using var late = new ResettableTimeout(CallLimits.TakingTimeMax((int)bytes.Length), time, cancellationToken);
+        using var late = new ResettableTimeout(
+            CallLimits.ComputeReadTimeout((int)bytes.Length),
+            time,
+            cancellationToken
+        );
         claim.BeginTransfer(() => late.Restart(TimeSpan.Zero));
         var result = default(FlushResult);
         while (!bytes.IsEmpty && !result.IsCompleted && !result.IsCanceled)

@@ -227,7 +227,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
                 host.Cluster.Report(host, hasFailed: true);
             }
 
-            return Forwarding.ReasonOfAbort(_call) is { } reason
+            return Forwarding.FindAbortReason(_call) is { } reason
                 ? AttemptOutcome.Failed(reason)
                 : new(AttemptStatus.ClientLeft);
         }

@@ -37,7 +37,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     /// <summary>
     /// The reply to a call whose <see cref="HttpCall.Aborted"/> is cancelled; null if its client has left.
     /// </summary>
-    public static LocalReply? ReasonOfAbort(HttpCall call)
+    public static LocalReply? FindAbortReason(HttpCall call)
     {
         if (call.Denial is { } denial)
         {

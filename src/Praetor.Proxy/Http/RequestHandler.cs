@@ -114,7 +114,7 @@ internal sealed class RequestHandler(
         }
         catch (OperationCanceledException) when (call.Aborted.IsCancellationRequested)
         {
-            return Forwarding.ReasonOfAbort(call);
+            return Forwarding.FindAbortReason(call);
         }
     }
 

@@ -34,15 +34,15 @@ internal sealed record CallAdmission(
     /// </summary>
     public QueueClient ClientOfAddress => Queue.GetClient(ClientId.FromAddress(Address));
 
-    public BudgetClaim NewClaim() => ClientOfAddress.NewClaim(CallLimits.FreeBytes);
+    public BudgetClaim NewClaim() => ClientOfAddress.NewClaim(CallLimits.UnchargedBytesMax);
 
     public QueueClient IdentifyClient(ReadOnlySpan<byte> request) =>
         Queue.Identify is null ? ClientOfAddress : Queue.GetClient(FindToken(request), Address);
 
     /// <summary>Whether a request is so cheap to decode that it is decoded before it is admitted.</summary>
     public static bool IsSmall(RpcMethod method, int length, DecodedSize decoded) =>
-        length <= (method.Priority >= CallPriority.Vital ? CallLimits.FreeBytes : FairQueue.SmallWriteBytes)
-        && decoded.Bytes <= CallLimits.FreeBytes;
+        length <= (method.Priority >= CallPriority.Vital ? CallLimits.UnchargedBytesMax : FairQueue.SmallWriteBytes)
+        && decoded.Bytes <= CallLimits.UnchargedBytesMax;
 
     /// <param name="request">Null unless the request <see cref="IsSmall"/>.</param>
     public static RequestKind Classify(RpcMethod method, object? request, QueueClient client)
@@ -112,7 +112,7 @@ internal sealed record CallAdmission(
             {
                 if (reader.ReadRaw().SequenceEqual("Token"u8))
                 {
-                    return reader.ReadRaw() is { Length: <= CallLimits.FreeBytes } token
+                    return reader.ReadRaw() is { Length: <= CallLimits.UnchargedBytesMax } token
                         ? Encoding.UTF8.GetString(token)
                         : "";
                 }

@@ -33,7 +33,7 @@ internal sealed class CallClient(Stream stream)
         await stream.FlushAsync(cancellationToken);
 
         // A reply that is fetched for a client's request counts for that client.
-        using var claim = QueueClient.Current?.NewClaim(CallLimits.ReceivedFreeBytes);
+        using var claim = QueueClient.Current?.NewClaim(CallLimits.ReceivedUnchargedBytesMax);
         _messages.Claim = claim;
         try
         {

@@ -39,12 +39,12 @@ public static class CallLimits
     /// <summary>
     /// A buffer, request or reply of this size claims no memory from the fair queue. Nearly all are smaller.
     /// </summary>
-    public const int FreeBytes = 16 * 1024;
+    public const int UnchargedBytesMax = 16 * 1024;
 
     /// <summary>
     /// A received reply of this size claims no memory. Few such streams are idle, so each may keep a larger buffer.
     /// </summary>
-    public const int ReceivedFreeBytes = 64 * 1024;
+    public const int ReceivedUnchargedBytesMax = 64 * 1024;
 
     /// <summary>
     /// A request with a larger memory estimate needs a permission check before it is decoded. The limit is several
@@ -62,6 +62,6 @@ public static class CallLimits
     public const int ReplyBytesMax = 1024 * 1024 * 1024;
 
     /// <summary>How long a caller may take to read a reply of so many bytes.</summary>
-    public static TimeSpan TakingTimeMax(int length) =>
+    public static TimeSpan ComputeReadTimeout(int length) =>
         ArrivalTimeMax + TimeSpan.FromSeconds(length / ReplyBytesPerSecondMin);
 }

@@ -167,7 +167,7 @@ internal sealed class CallServer(
 
         // A read can wait for minutes, so the read of an anonymous client must not stay charged to the memory budget of
         // normal clients.
-        using var anonymous = client.IsAnonymous ? client.NewClaim(CallLimits.FreeBytes) : null;
+        using var anonymous = client.IsAnonymous ? client.NewClaim(CallLimits.UnchargedBytesMax) : null;
 
         // A small probe is already decoded and gets its reply at once. If it waited for memory, a busy leader would
         // count as unreachable.
@@ -266,7 +266,7 @@ internal sealed class CallServer(
             return;
         }
 
-        late.Restart(CallLimits.TakingTimeMax(reply.Length));
+        late.Restart(CallLimits.ComputeReadTimeout(reply.Length));
         reply.BeginTransfer(served.Close);
         try
         {

@@ -6,7 +6,7 @@ namespace Praetor.Rpc.Calls;
 
 /// <summary>Reads msgpack values one after another from a stream that has no frames. One caller at a time.</summary>
 /// <param name="lengthKept">A longer buffer is not kept for the messages that follow.</param>
-internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.ReceivedFreeBytes)
+internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.ReceivedUnchargedBytesMax)
 {
     // Each blocking query has such a buffer at both of its ends. A usual request has 400 bytes.
     private const int LengthFirst = 1024;

@@ -108,7 +108,7 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
         }
     }
 
-    private BudgetClaim Claim => _claim ??= Client.NewClaim(CallLimits.FreeBytes);
+    private BudgetClaim Claim => _claim ??= Client.NewClaim(CallLimits.UnchargedBytesMax);
 
     /// <exception cref="InternalBufferOverflowException">The reply is too large even for an idle server.</exception>
     private ArrayBufferWriter<byte> WithRoom(int sizeHint)

@@ -20,7 +20,7 @@ internal sealed class ServedStream : IDisposable
         _admission = admission;
         Deadline = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
         Claim = admission.NewClaim();
-        Messages = new MessageReader(stream, CallLimits.FreeBytes) { Claim = Claim };
+        Messages = new MessageReader(stream, CallLimits.UnchargedBytesMax) { Claim = Claim };
         Reply = new ReplyBuffer { Client = admission.ClientOfAddress, RequestClaim = Claim };
         Close = () => Deadline.Restart(TimeSpan.Zero);
         CountForAddress();

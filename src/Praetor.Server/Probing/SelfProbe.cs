@@ -20,7 +20,7 @@ namespace Praetor.Server.Probing;
 internal sealed partial class SelfProbe
 #pragma warning restore CA1001
 {
-    private static readonly TimeSpan Interval = ServerProbe.ResponseTimeMax;
+    private static readonly TimeSpan Interval = SingleProbe.ResponseTimeMax;
 
     // After a failure, the next probe waits this long. A leader that responds late is busy, and an election would not help.
     private static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(8);
@@ -100,7 +100,7 @@ internal sealed partial class SelfProbe
 
         // Also probe a leader that has failed in gossip, because a firewall may block all of its ports.
         var address = _directory.ChooseAddress(leader);
-        var timeout = _view.UnreachableIn == raft.Term ? RetryTimeout : ServerProbe.ResponseTimeMax;
+        var timeout = _view.UnreachableIn == raft.Term ? RetryTimeout : SingleProbe.ResponseTimeMax;
         var fault = await _remote.FindFaultAsync(known.Server with { Address = address }, timeout, _time, stopping);
         return fault != ServerFault.NoResponse;
     }
@@ -179,7 +179,7 @@ internal sealed partial class SelfProbe
     private Task<ServerFault> FindFaultAsync(ServerMember server, CancellationToken stopping) =>
         server.Id == _local.Value && server.Address.Datacenter == _datacenter
             ? Task.FromResult(ExamineSelf())
-            : _remote.FindFaultAsync(server, ServerProbe.ResponseTimeMax, _time, stopping);
+            : _remote.FindFaultAsync(server, SingleProbe.ResponseTimeMax, _time, stopping);
 
     [LoggerMessage(
         EventId = 5441,

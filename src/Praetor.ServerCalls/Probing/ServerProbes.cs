@@ -10,7 +10,7 @@ namespace Praetor.ServerCalls.Probing;
 /// server. It probes the other servers of a datacenter only after a failure. Thread-safe.
 /// </summary>
 /// <param name="listServers">Lists the servers of a datacenter that gossip reports as alive.</param>
-/// <param name="findFault">Probes one server, as <see cref="ServerProbe.FindFaultAsync"/> does.</param>
+/// <param name="findFault">Probes one server, as <see cref="SingleProbe.FindFaultAsync"/> does.</param>
 /// <param name="jitter">Spreads the rounds of all agents, and therefore their moves to another server.</param>
 /// <param name="logger">Receives a line when a server is avoided, and when it is used again.</param>
 public sealed partial class ServerProbes(

@@ -66,7 +66,7 @@ public sealed partial class StateTransaction
         PutCheck(written);
         if (present is not null && !NameCase.Same(present.ServiceID, written.ServiceID))
         {
-            MoveServicesOfCheck(present);
+            MarkCheckedServicesChanged(present);
         }
 
         return WriteOutcome.Done;
@@ -77,7 +77,7 @@ public sealed partial class StateTransaction
     {
         Schema.Checks.Put(_store, check);
         IndexTable.SetScoped(_store, IndexTable.Checks, check.PeerName, Index);
-        MoveServicesOfCheck(check);
+        MarkCheckedServicesChanged(check);
     }
 
     /// <summary>Writes a check if its ModifyIndex matches. Index 0 requires that the check does not exist.</summary>
@@ -95,7 +95,7 @@ public sealed partial class StateTransaction
     {
         if (RemoveCheck(node, id, peer) is { } check)
         {
-            MoveServicesOfCheck(check);
+            MarkCheckedServicesChanged(check);
         }
     }
 

@@ -23,25 +23,25 @@ public sealed partial class StateTransaction
     /// <summary>
     /// Marks a check's service as changed, once per log entry. A node check affects all services on the node.
     /// </summary>
-    private void MoveServicesOfCheck(HealthCheck check)
+    private void MarkCheckedServicesChanged(HealthCheck check)
     {
         if (check.ServiceID.Length == 0)
         {
-            MoveServicesOfNode(check.Node, check.PeerName);
+            MarkNodeServicesChanged(check.Node, check.PeerName);
         }
         else if (
             JoinLater(check.Node, check.ServiceID, check.PeerName)
             && Schema.Services.Find(_store, Keys.Create(check.PeerName, check.Node, check.ServiceID)) is { } record
         )
         {
-            MoveIndexes(record.Service);
+            AdvanceServiceIndexes(record.Service);
         }
     }
 
     /// <summary>Advances the indexes of a written instance, and schedules its join.</summary>
-    private void MoveService(ServiceRecord record)
+    private void MarkInstanceChanged(ServiceRecord record)
     {
-        MoveIndexes(record.Service);
+        AdvanceServiceIndexes(record.Service);
         JoinLater(record.Node, record.Service.ID, record.Service.PeerName);
     }
 
@@ -49,19 +49,19 @@ public sealed partial class StateTransaction
     /// Marks all services on a node as changed. Once per log entry is enough, because a service that is written later
     /// advances its own indexes.
     /// </summary>
-    private void MoveServicesOfNode(string node, string peer)
+    private void MarkNodeServicesChanged(string node, string peer)
     {
         if (JoinLater(node, service: null, peer))
         {
             Instances.ForgetNodeChecks(_store, node, peer);
-            ListServicesOnNode(node, peer).ForEach(record => MoveIndexes(record.Service));
+            ListServicesOnNode(node, peer).ForEach(record => AdvanceServiceIndexes(record.Service));
         }
     }
 
-    private void MoveIndexes(NodeService service)
+    private void AdvanceServiceIndexes(NodeService service)
     {
         IndexTable.Set(_store, IndexTable.ForService(service.Service, service.PeerName), Index);
-        MoveKind(service.Kind, service.PeerName);
+        AdvanceKindIndex(service.Kind, service.PeerName);
     }
 
     /// <returns>False if the join was already scheduled.</returns>

@@ -46,7 +46,7 @@ public sealed partial class StateTransaction
         Schema.Nodes.Put(_store, node with { CreateIndex = previous?.CreateIndex ?? Index, ModifyIndex = Index });
         IndexTable.SetScoped(_store, IndexTable.Nodes, node.PeerName, Index);
         IndexTable.Set(_store, IndexTable.ForNode(node.Name, node.PeerName), Index);
-        MoveServicesOfNode(node.Name, node.PeerName);
+        MarkNodeServicesChanged(node.Name, node.PeerName);
         return WriteOutcome.Done;
     }
 

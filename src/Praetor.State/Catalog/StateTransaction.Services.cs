@@ -55,7 +55,7 @@ public sealed partial class StateTransaction
         KindNames.Replace(_store, present?.Service, written);
         // Later steps of this log entry read the instance's service. Its checks are joined at the end of the entry.
         Schema.Instances.Put(_store, new CheckServiceNode { Node = owner, Service = written });
-        MoveService(record);
+        MarkInstanceChanged(record);
         if (present is not null && isRenamed)
         {
             Schema.Instances.Remove(_store, InstanceKey(present));
@@ -69,12 +69,12 @@ public sealed partial class StateTransaction
 
         if (isNewInMesh)
         {
-            MoveKindNames(IndexTable.KindConnectEnabled, written.PeerName);
+            AdvanceKindNamesIndex(IndexTable.KindConnectEnabled, written.PeerName);
         }
 
         if (present is not null && isRenamed)
         {
-            LeaveName(present);
+            AdvanceIndexesOfFormerName(present);
         }
 
         if (isFirstPlain)
@@ -84,7 +84,7 @@ public sealed partial class StateTransaction
 
         if (present is not null)
         {
-            LeaveRoles(present, record);
+            AdvanceIndexesOfFormerRoles(present, record);
         }
 
         return WriteOutcome.Done;
@@ -123,8 +123,8 @@ public sealed partial class StateTransaction
         KindNames.Replace(_store, record.Service, null);
         Schema.Instances.Remove(_store, InstanceKey(record));
         ServicesChanged(node, peer);
-        LeaveName(record);
-        LeaveRoles(record, successor: null);
+        AdvanceIndexesOfFormerName(record);
+        AdvanceIndexesOfFormerRoles(record, successor: null);
         if (!IsUnderWildcardGateway(record.Service))
         {
             ReleaseVirtualIP(record.Service.Service, peer);
@@ -160,10 +160,10 @@ public sealed partial class StateTransaction
         StateView.ToList(Schema.Services.Prefix(_store, Keys.Create(peer, node)));
 
     /// <summary>Advances the indexes of a service name that has lost an instance, possibly its last.</summary>
-    private void LeaveName(ServiceRecord record)
+    private void AdvanceIndexesOfFormerName(ServiceRecord record)
     {
         var (peer, name) = (record.Service.PeerName, record.Service.Service);
-        MoveKind(record.Service.Kind, peer);
+        AdvanceKindIndex(record.Service.Kind, peer);
         if (!KindNames.Has(_store, record.Service))
         {
             KindNamesChanged(record.Service);
@@ -185,7 +185,7 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Advances the indexes of the mesh queries that no longer find a deleted or replaced instance.</summary>
-    private void LeaveRoles(ServiceRecord record, ServiceRecord? successor)
+    private void AdvanceIndexesOfFormerRoles(ServiceRecord record, ServiceRecord? successor)
     {
         var peer = record.Service.PeerName;
         if (IsPlain(record.Service) && !View.IsOutsideMesh(record.Service.Service))
@@ -207,13 +207,13 @@ public sealed partial class StateTransaction
         }
 
         IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
-        MoveKindNames(IndexTable.KindConnectEnabled, peer);
+        AdvanceKindNamesIndex(IndexTable.KindConnectEnabled, peer);
     }
 
     /// <summary>Called when a name gains its first instance of a kind, or loses its last.</summary>
     private void KindNamesChanged(NodeService service)
     {
-        MoveKindNames(service.Kind, service.PeerName);
+        AdvanceKindNamesIndex(service.Kind, service.PeerName);
         if (service.Kind == ServiceKinds.Typical && service.PeerName.Length == 0)
         {
             WildcardGatewaysChanged();
@@ -221,7 +221,7 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>The index of names by kind covers only local services.</summary>
-    private void MoveKindNames(string kind, string peer)
+    private void AdvanceKindNamesIndex(string kind, string peer)
     {
         if (peer.Length == 0)
         {
@@ -240,6 +240,6 @@ public sealed partial class StateTransaction
             upstream.DestinationType != "prepared_query" && upstream.DestinationName != Wildcard
         );
 
-    private void MoveKind(string kind, string peer) =>
+    private void AdvanceKindIndex(string kind, string peer) =>
         IndexTable.SetScoped(_store, IndexTable.ForKind(kind), peer, Index);
 }

@@ -207,7 +207,7 @@ public sealed partial class StateTransaction
 
         Schema.VirtualIPs.Remove(_store, key);
         Schema.FreeVirtualIPs.Put(_store, new FreeVirtualIP { IP = released.IP });
-        MoveVirtualIPs(peer);
+        AdvanceVirtualIPIndexes(peer);
     }
 
     private byte[]? TakeFreeVirtualIP()
@@ -248,10 +248,10 @@ public sealed partial class StateTransaction
                 ModifyIndex = Index,
             }
         );
-        MoveVirtualIPs(address.Service.Peer);
+        AdvanceVirtualIPIndexes(address.Service.Peer);
     }
 
-    private void MoveVirtualIPs(string peer)
+    private void AdvanceVirtualIPIndexes(string peer)
     {
         IndexTable.Set(_store, IndexTable.VirtualIPs, Index);
         if (peer.Length > 0)

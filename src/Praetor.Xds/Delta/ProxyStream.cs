@@ -220,7 +220,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 // its memory budget, and xDS responses do not count.
                 if (responses.WriteAsync(response, _deadline.Token) is { IsCompletedSuccessfully: false } write)
                 {
-                    await _deadline.WatchAsync(write, CallLimits.TakingTimeMax(response.CalculateSize()));
+                    await _deadline.WatchAsync(write, CallLimits.ComputeReadTimeout(response.CalculateSize()));
                 }
             }
         }

@@ -5,7 +5,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.ServerCalls.Probing;
 
 /// <summary>Asks one server whether it can do its work. See docs/decisions/0023-one-probe-for-servers.md.</summary>
-public static class ServerProbe
+public static class SingleProbe
 {
     /// <summary>
     /// A server replies from memory, and the call waits in no queue. This time therefore suffices for a busy server on
