@@ -33,6 +33,9 @@ version=$(eng/version.sh)
 build=$out/.build
 umask 022
 export TreatWarningsAsErrors=true
+# With the time of the commit, two builds of one commit report the same date. An archive of the sources has no commit.
+PraetorBuildDate=$(date -u -d "$(git log -1 --format=%cI 2>/dev/null || echo now)" +%FT%TZ)
+export PraetorBuildDate
 
 # .build/RUNTIME becomes the contents of that runtime's archive.
 compile() {

@@ -22,6 +22,17 @@ public static class Release
     public static string Revision { get; } = RevisionPrefix + Version;
 
     /// <summary>
+    /// The time of a release's commit in UTC, such as <c>2027-01-05T09:30:00Z</c>. Other builds have the placeholder of
+    /// a Consul build without a date, so that a new commit does not compile everything again.
+    /// </summary>
+    public static string BuildDate { get; } =
+        typeof(Release)
+            .Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+            .FirstOrDefault(static it => it.Key == nameof(BuildDate))
+            ?.Value
+        ?? "1970-01-01T00:00:01Z";
+
+    /// <summary>
     /// The gossip tag <c>build</c>, such as <c>1.20.0:cv1:praetor-1.0.0</c>. The middle part is the highest cluster
     /// version that this executable supports. It has no tag of its own, so that members have exactly Consul's tags.
     /// </summary>

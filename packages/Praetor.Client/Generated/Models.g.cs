@@ -673,7 +673,7 @@ public sealed partial class AgentIdentity
     /// <summary>The Consul version that the agent reports to clients.</summary>
     public string Version { get => field ?? ""; set; }
 
-    /// <summary>A fixed date in 1970, because builds are reproducible.</summary>
+    /// <summary>The time of the release's commit. A build that is not a release has a date in 1970.</summary>
     public DateTimeOffset? BuildDate { get; set; }
 
     /// <summary>The agent's <c>bind_addr</c>.</summary>
@@ -750,7 +750,7 @@ public sealed partial class AgentVersion
     [JsonPropertyName("SHA")]
     public string Sha { get => field ?? ""; set; }
 
-    /// <summary>A fixed date in 1970, because builds are reproducible.</summary>
+    /// <summary>The time of the release's commit. A build that is not a release has a date in 1970.</summary>
     public DateTimeOffset? BuildDate { get; set; }
 
     /// <summary>The Consul version that the agent reports to clients.</summary>

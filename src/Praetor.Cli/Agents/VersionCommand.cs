@@ -17,9 +17,6 @@ internal sealed class VersionCommand : Command
     private const int ProtocolMin = 2;
     private const int ProtocolMax = 3;
 
-    /// <summary>A fixed placeholder, as in Consul's reproducible builds.</summary>
-    private const string BuildDate = "1970-01-01T00:00:01Z";
-
     private readonly GoFlag<string> _format;
 
     public VersionCommand() => _format = Flags.AddString("format", "pretty", "Output format: pretty or json.");
@@ -66,7 +63,7 @@ internal sealed class VersionCommand : Command
             $"""
             Consul v{Release.ConsulVersion}
             Revision {Release.Revision}
-            Build Date {BuildDate}
+            Build Date {Release.BuildDate}
             Protocol {ProtocolDefault} spoken by default, understands {ProtocolMin} to {ProtocolMax} (agent will automatically use protocol >{ProtocolDefault} when speaking to compatible agents)
 
 
@@ -82,7 +79,7 @@ internal sealed class VersionCommand : Command
             writer.WriteString("Version", Release.ConsulVersion);
             writer.WriteString("Revision", Release.Revision);
             writer.WriteString("Prerelease", "");
-            writer.WriteString("BuildDate", BuildDate);
+            writer.WriteString("BuildDate", Release.BuildDate);
             writer.WriteStartObject("RPC");
             writer.WriteNumber("Default", ProtocolDefault);
             writer.WriteNumber("Min", ProtocolMin);

@@ -87,7 +87,7 @@ public sealed partial class DebugConfig
             ("VersionMetadata", ""),
             ("VersionPrerelease", ""),
             ("Revision", Release.Revision),
-            ("BuildDate", "1970-01-01 00:00:01 +0000 UTC"),
+            ("BuildDate", Release.BuildDate.Replace('T', ' ').TrimEnd('Z') + " +0000 UTC"),
         ];
 
     private IEnumerable<Setting> Addresses =>

@@ -16,9 +16,6 @@ namespace Praetor.Http.Agent;
 /// <summary>The agent itself: its configuration and state, reload, leave and maintenance.</summary>
 internal sealed class AgentSelfEndpoints(ApiAgent agent)
 {
-    /// <summary>The build date. A reproducible build has none; this is Consul's value for that case.</summary>
-    private const string BuildDate = "1970-01-01T00:00:01Z";
-
     /// <summary>The releases of Envoy that go with Consul 1.16, newest first. Newer ones are served too.</summary>
     private static readonly string[] EnvoyVersions = ["1.26.6", "1.25.11", "1.24.12", "1.23.12"];
 
@@ -92,7 +89,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
             {
                 json.WriteStartObject();
                 json.WriteString("SHA", revision);
-                json.WriteString("BuildDate", BuildDate);
+                json.WriteString("BuildDate", Release.BuildDate);
                 json.WriteString("HumanVersion", Release.ConsulVersion);
                 json.WriteString("FIPS", "");
                 json.WriteEndObject();
@@ -210,7 +207,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         json.WriteString("Revision", Release.Revision);
         json.WriteBoolean("Server", node.Server);
         json.WriteString("Version", Release.ConsulVersion);
-        json.WriteString("BuildDate", BuildDate);
+        json.WriteString("BuildDate", Release.BuildDate);
         json.WriteString("BindAddr", agent.Agent.Config.Addresses.Bind.ToString());
         json.WriteEndObject();
     }

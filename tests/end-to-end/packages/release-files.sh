@@ -30,6 +30,7 @@ check "the archive for Linux on arm64" archive linux_arm64.tar.gz praetor 'ELF.*
 check "the archive for macOS" archive darwin_arm64.tar.gz praetor 'Mach-O.*arm64'
 check "the archive for Windows" archive windows_amd64.zip praetor.exe 'PE32\+.*x86-64'
 check "the executable has the release's version" prints "Revision praetor-$version" "$work/linux_amd64/praetor" version
+check "the executable has a real build date" prints "Build Date 20" "$work/linux_amd64/praetor" version
 
 # The packages and the guide promise that glibc 2.34 is enough. A newer build host could break that promise.
 needs_no_newer_glibc() {

@@ -11,7 +11,7 @@ CARoots:
   Roots: list of CARoot; All trusted root certificates.
 AgentVersion:
   SHA: string; The revision of Praetor.
-  BuildDate: timestamp; A fixed date in 1970, because builds are reproducible.
+  BuildDate: timestamp; The time of the release's commit. A build that is not a release has a date in 1970.
   HumanVersion: string; The Consul version that the agent reports to clients.
   FIPS: string; This field is always empty.
 AgentSelf:
@@ -30,7 +30,7 @@ AgentIdentity:
   Revision: string; The revision of Praetor.
   Server: boolean; Whether the agent is a server.
   Version: string; The Consul version that the agent reports to clients.
-  BuildDate: timestamp; A fixed date in 1970, because builds are reproducible.
+  BuildDate: timestamp; The time of the release's commit. A build that is not a release has a date in 1970.
   BindAddr: string; The agent's `bind_addr`.
 AgentXds:
   SupportedProxies: map of list of string; The Envoy versions that Consul 1.16 lists. Praetor also serves newer versions.
