@@ -39,6 +39,8 @@ a = p.parse_args()
 CONSUL, ENVOY = a.agent, a.envoy
 ROUNDS, PACED, FULL, NEW, IDLE = (1, 0.5, 0.3, 10, 30) if a.quick else (3, 6, 3, 200, 1000)
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+# The proxies use OpenSSL's defaults, because a host may prefer a slower key exchange.
+os.environ["OPENSSL_CONF"] = os.devnull
 REQ = b"GET /x HTTP/1.1\r\nhost: api\r\n\r\n"
 
 
@@ -215,6 +217,8 @@ with enter_sandbox() as directory, contextlib.chdir(directory), Mesh(CONSUL, wai
             pairs[f"{kind} {mode}"] = (web.get_upstream(name).address, [api.process, web.process])
     for name, (address, ps) in pairs.items():
         mesh.wait_for_value(lambda: Target(address).get().status, 200, f"the pair {name} responds")
+    # The built-in proxy returns the memory of its start after about 20 seconds.
+    time.sleep(0 if a.quick else 25)
     print("load average before:", os.getloadavg())
     idle, rows = {n: mem(ps) for n, (_, ps) in pairs.items() if ps}, {n: [] for n in pairs}
     for _ in range(ROUNDS):
