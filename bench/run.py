@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures a Praetor binary beside its floors, both in turn, round after round, in one run.
 
-    bench/run.py --binary PATH [--floor PATH] [--rounds 3] [--seconds 5] [--only CASE,...] [--write]
+    bench/run.py --binary PATH [--floor PATH] [--rounds 3] [--seconds 5] [--only CASE,...]
     bench/run.py --binary PATH --beside PATH [--rounds 3] [--seconds 5]     the hot paths beside those of another build
 
 Cases: kv_put, kv_put3 (the leader of three servers), kv_get3 (a follower), consistent3 (?consistent on a follower,
@@ -11,7 +11,7 @@ PUT with and without a snapshot being written), health (50 instances), dns3 and 
 socket that sends the same bytes), through_client (health, DNS and registration at a client agent, beside the same at its server),
 journal (writes of keys and checks, beside a server whose journal is off).
 Prints medians and the share of the floor; for reads also those of nginx and Knot, if they are
-installed. Needs wrk, and dnsperf for DNS. --write replaces the figures of docs/contribute/measurements.md and its plot.
+installed. Needs wrk, and dnsperf for DNS.
 Everything listens on loopback, is bounded in time and is stopped by its PID.
 """
 
@@ -31,7 +31,6 @@ import time
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/support"))
-import figures
 from harness.agents import CONNECTION_ERRORS, AgentProcess
 from harness.processes import Process
 from harness.waiting import wait_until
@@ -212,12 +211,10 @@ def alternate(args, name, sides, load, latency="p99"):
     second = list(sides)[1]
     steal = share_since(before, "steal")
     print("   ".join(text) + "   %5.1f %% of the %s   steal %.0f %%" % (100 * rates[""] / rates[second], second, steal))
-    args.figures.append(figures.Comparison(name, rates, "%s %.1f ms" % (latency, tails[""]), steal))
 
 
-def report(args, name, value, meaning):
+def report(name, value, meaning):
     print("%-15s %11s   (%s)" % (name, value, meaning))
-    args.figures.append(figures.Single(name, value, meaning))
 
 
 def kv_put(args):
@@ -273,7 +270,6 @@ def failover(args):
             follower.ready()
             times.append(time.monotonic() - start)
     report(
-        args,
         "failover",
         "%.3f s" % statistics.median(times),
         "kill -9 of the leader to the next accepted write; %d times, worst %.3f s" % (len(times), max(times)),
@@ -485,7 +481,6 @@ def startup(args):
         finally:
             agent.close()
     report(
-        args,
         "startup",
         "%.3f s" % statistics.median(times),
         "exec to the first accepted write; %d starts, worst %.3f s" % (len(times), max(times)),
@@ -497,9 +492,7 @@ def idle_rss(args):
     try:
         agent.ready()
         time.sleep(8)
-        report(
-            args, "idle_rss", "%.1f MiB" % agent.read_memory_mib(), "resident memory of a server, 8 s after its start"
-        )
+        report("idle_rss", "%.1f MiB" % agent.read_memory_mib(), "resident memory of a server, 8 s after its start")
     finally:
         agent.close()
 
@@ -527,7 +520,6 @@ def restart(args):
         agent.start()
         until("a key is read again", lambda: call(agent.port, "GET", "/v1/kv/fill/199999?raw")[0] == 200)
         report(
-            args,
             "restart",
             "%.3f s" % (time.monotonic() - start),
             "kill -9 with 200,000 keys, exec to the first read; then %.1f MiB" % agent.read_memory_mib(),
@@ -564,7 +556,6 @@ def snapshot_p99(args):
                 p99[agent].append(wrk(agent.port, args.seconds, lua=PUT_LUA % (10000, VALUE))[1])
         with_, without = statistics.median(p99[busy]), statistics.median(p99[quiet])
         report(
-            args,
             "snapshot_p99",
             "%.2f ms" % with_,
             "p99 write latency with a snapshot every second, compared with %.2f ms without snapshots (ratio %.1f). Rounds with snapshots, in ms: %s. Rounds without: %s"
@@ -602,26 +593,6 @@ CASES = {
 }
 
 
-def conditions(args):
-    commit = subprocess.run(
-        ["git", "-C", HERE, "rev-parse", "--short=8", "HEAD"], capture_output=True, text=True, check=True
-    ).stdout.strip()
-    only = "" if args.only == ",".join(CASES) else " --only " + args.only
-    return (
-        "One run of `bench/run.py --rounds %d --seconds %d%s` on %s, in a checkout of commit `%s`, with an executable of %.0f MB. The machine has %d cores, which all "
-        "agents share with the load generator. Before the run, the load average was %.1f. Figures are medians of alternating rounds."
-    ) % (
-        args.rounds,
-        args.seconds,
-        only,
-        time.strftime("%Y-%m-%d"),
-        commit,
-        os.path.getsize(args.binary) / 1e6,
-        os.cpu_count(),
-        os.getloadavg()[0],
-    )
-
-
 def main():
     args_of = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     args_of.add_argument("--binary", required=True)
@@ -630,18 +601,13 @@ def main():
     args_of.add_argument("--seconds", type=int, default=5)
     args_of.add_argument("--only", default=",".join(CASES))
     args_of.add_argument("--beside")
-    args_of.add_argument("--write", action="store_true")
     args = args_of.parse_args()
-    args.figures = []
     args.binary = os.path.realpath(args.binary)
     if args.beside:
         return beside(args)
-    heading = conditions(args) if args.write else None
     for case in args.only.split(","):
         CASES[case](args)
         sys.stdout.flush()
-    if args.write:
-        figures.write(args.figures, heading)
 
 
 if __name__ == "__main__":

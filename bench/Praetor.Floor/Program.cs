@@ -12,7 +12,7 @@ using Praetor.Floor;
 //
 //   Praetor.Floor PORT DIRECTORY BYTES single|replicated
 //
-// BYTES is the size of a log entry, as docs/contribute/measurements.md gives it.
+// BYTES is the size of a log entry. A KV write of 100 bytes takes 260.
 // `replicated` writes as a cluster of three does.
 // Datagrams to the same port get the posted bytes too.
 if (args is not [var port, var directory, var size, ("single" or "replicated") and var mode])

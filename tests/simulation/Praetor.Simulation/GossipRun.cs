@@ -3,7 +3,7 @@ using Praetor.TestKit.Gossip;
 
 namespace Praetor.Simulation;
 
-/// <summary>Prints tables of docs/contribute/gossip-measurements.md, as the command line asks.</summary>
+/// <summary>Prints the measurements of gossip that the command line asks for.</summary>
 internal sealed record GossipRun(IReadOnlyDictionary<string, int[]> Tables, int Seeds)
 {
     private const int SizeMax = 20_000;

@@ -4,7 +4,7 @@ using Praetor.Gossip.Swim;
 namespace Praetor.TestKit.Gossip;
 
 /// <summary>
-/// Prints the tables of docs/contribute/gossip-measurements.md: virtual time, the shipping core and codec.
+/// Measures gossip in virtual time, with the production core and codec. docs/performance.md has the main figures.
 /// </summary>
 /// <param name="output">Where.</param>
 /// <param name="seeds">How many runs a figure is of.</param>
