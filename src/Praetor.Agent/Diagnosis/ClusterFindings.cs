@@ -5,7 +5,7 @@ using static System.FormattableString;
 namespace Praetor.Agent.Diagnosis;
 
 /// <summary>
-/// Says what is wrong in a <see cref="ClusterStatus"/>, and what to do. Pure. docs/howto/check-a-cluster.md lists the
+/// Says what is wrong in a <see cref="ClusterStatus"/>, and what to do. Pure. docs/reference/findings.md lists the
 /// kinds.
 /// </summary>
 internal static class ClusterFindings

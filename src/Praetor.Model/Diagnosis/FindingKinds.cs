@@ -4,7 +4,7 @@ namespace Praetor.Model.Diagnosis;
 
 /// <summary>
 /// Every kind of finding, and the order of findings. The test <c>FindingKindRules</c> compares these kinds with the
-/// alert rules and with docs/howto/check-a-cluster.md. The web UI translates some of them (<c>ui/src/overview</c>).
+/// alert rules and with docs/reference/findings.md. The web UI translates some of them (<c>ui/src/overview</c>).
 /// </summary>
 public static class FindingKinds
 {

@@ -31,10 +31,10 @@ public sealed partial class FindingKindRules
     }
 
     [Fact]
-    public void Guide_explains_exactly_the_kinds_that_exist()
+    public void Reference_explains_exactly_the_kinds_that_exist()
     {
         var explained =
-            from line in Repository.Lines("docs/howto", "check-a-cluster.md").Select(static it => it.Line)
+            from line in Repository.Lines("docs/reference", "findings.md").Select(static it => it.Line)
             where line.StartsWith("| `", StringComparison.Ordinal)
             from kind in line.Split('|')[1].Split(',')
             select kind.Trim(' ', '`');
