@@ -11,8 +11,7 @@ namespace Praetor.Xds.Resources;
 
 /// <summary>
 /// Holds resources by type and name, for a whole proxy or for one derived node. If two resources have the same name,
-/// the first stays, except that an upstream's own cluster replaces the cluster of an upstream that routes to it. The
-/// rendering that creates the set fills it, and the set never changes afterwards.
+/// the first stays. The rendering that creates the set fills it, and the set never changes afterwards.
 /// </summary>
 internal sealed class ResourceSet(RenderBudget budget)
 {
@@ -200,20 +199,11 @@ internal sealed class ResourceSet(RenderBudget budget)
         budget.Charge(BytesPerName);
         var named = _byType[(int)resource.Type] ??= new(StringComparer.Ordinal);
         if (
-            named.TryAdd(resource.Name, resource)
-            || named[resource.Name].TrafficKey is not { Target: { Length: > 0 } first } earlier
-            || resource.TrafficKey is not { Target: { Length: > 0 } second } later
+            !named.TryAdd(resource.Name, resource)
+            && (named[resource.Name].TrafficKey?.Target, resource.TrafficKey?.Target)
+                is ({ Length: > 0 } first, { Length: > 0 } second)
+            && first.Length != second.Length
         )
-        {
-            return;
-        }
-
-        if (first == second && earlier.Upstream != first && later.Upstream == second)
-        {
-            // The limits of an upstream must not depend on the order of the upstreams.
-            named[resource.Name] = resource;
-        }
-        else if (first.Length != second.Length)
         {
             // A generated name extends its service's name. The colliding name is therefore the plain name of the longer
             // service, and the shorter service is renamed.
