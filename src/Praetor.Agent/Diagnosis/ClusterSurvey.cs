@@ -188,9 +188,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                     : 0,
             }
         );
-        var unknown = voters
-            .Select(static it => it.Address)
-            .Except(responses.Select(static it => it.Status.Address))
+        var unknown = ListUnknownVoters([.. responses.Select(static it => it.Server)], voters)
             .Select(static address => new AgentStatus
             {
                 Node = address,
@@ -202,12 +200,18 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         return [.. known.Concat(unknown).OrderBy(static it => it.Node, StringComparer.Ordinal)];
     }
 
-    /// <summary>
-    /// Compares the ID too, if the voter has one, because a new server can have the address of a dead voter.
-    /// </summary>
     internal static bool IsVoter(ServerMember server, IReadOnlyList<RaftServerEntry> voters) =>
-        !server.IsReadReplica
-        && voters.Any(it => it.Address == server.Address.Address && (it.ID.Length == 0 || it.ID == server.Id));
+        !server.IsReadReplica && voters.Any(it => IsSame(server, it));
+
+    /// <summary>Returns the addresses of the voters that gossip does not know. They still count for the quorum.</summary>
+    internal static IEnumerable<string> ListUnknownVoters(
+        IReadOnlyList<ServerMember> servers,
+        IReadOnlyList<RaftServerEntry> voters
+    ) => voters.Where(voter => !servers.Any(it => IsSame(it, voter))).Select(static it => it.Address);
+
+    /// <summary>Compares the ID too, if the voter has one, because a new server can have a dead voter's address.</summary>
+    private static bool IsSame(ServerMember server, RaftServerEntry voter) =>
+        voter.Address == server.Address.Address && (voter.ID.Length == 0 || voter.ID == server.Id);
 
     /// <summary>
     /// Reads the voters. From a leader it also reads their health, because a server with a hanging disk still responds.

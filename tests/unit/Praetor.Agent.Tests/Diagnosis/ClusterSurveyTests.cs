@@ -8,7 +8,7 @@ namespace Praetor.Agent.Tests.Diagnosis;
 
 public sealed class ClusterSurveyTests
 {
-    /// <summary>Bug: a dead voter and the new server at its address both counted as voters.</summary>
+    /// <summary>Bug: a dead voter and the new server at its address both counted as voters, and later neither did.</summary>
     [Theory]
     [InlineData("dead", false)]
     [InlineData("new", true)]
@@ -26,5 +26,6 @@ public sealed class ClusterSurveyTests
         var voter = new RaftServerEntry { ID = voterId, Address = "10.0.0.3:8300" };
 
         Assert.Equal(expected, ClusterSurvey.IsVoter(server, [voter]));
+        Assert.Equal(expected ? [] : [voter.Address], ClusterSurvey.ListUnknownVoters([server], [voter]));
     }
 }
