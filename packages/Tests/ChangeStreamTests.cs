@@ -86,6 +86,23 @@ public sealed class ChangeStreamTests(AgentProcess agent) : ApplicationTests(age
     }
 
     [Fact]
+    public async Task Stream_fails_if_the_token_in_its_options_is_deleted()
+    {
+        RequestDelegate deleted = Results
+            .Text("event: error\ndata: {\"Code\":\"token-not-found\"}\n\n", "text/event-stream")
+            .ExecuteAsync;
+        var requests = 0;
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.Fault = _ => requests++ == 0 ? deleted : Gateway.Respond(403, "ACL not found");
+        using var client = new PraetorClient(new() { Addresses = { gateway.Address } });
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+
+        await Assert.ThrowsAsync<PraetorDeniedException>(() =>
+            client.KeyValue.StreamChangesAsync("", new() { Token = "fixed" }, limit.Token).FirstAsync().AsTask()
+        );
+    }
+
+    [Fact]
     public void Reset_never_removes_a_record_that_still_exists()
     {
         // A dictionary keeps the spelling of a key for as long as the key is not removed.

@@ -67,10 +67,10 @@ internal sealed class ChangeStream<T>(
             // The stream has outlived its token. The next request has the current token, or is denied too.
             return false;
         }
-        catch (PraetorDeniedException) when (_hasConnected && _shouldRetry is null)
+        catch (PraetorDeniedException) when (_hasConnected && _shouldRetry is null && request.Options?.Token is null)
         {
             // The token was valid before, so it has probably been deleted before its replacement has arrived.
-            // The transport has logged a warning.
+            // The transport has logged a warning. A token in the call's options cannot be replaced.
             return false;
         }
         catch (PraetorException failure) when (failure.ErrorCode != PraetorErrorCode.UnknownMethod)
