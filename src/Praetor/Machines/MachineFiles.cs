@@ -119,8 +119,8 @@ internal sealed partial record MachineFiles
         Delete();
     }
 
-    // The list of network interfaces would omit usable addresses, such as 127.0.0.2.
-    private static void RequireOwnAddress(IPAddress address)
+    /// <summary>Tries to bind, because the list of network interfaces omits usable addresses such as 127.0.0.2.</summary>
+    public static void RequireOwnAddress(IPAddress address)
     {
         try
         {

@@ -25,6 +25,7 @@ internal sealed class NodeRepair(MachineFiles files, AgentConfig existing)
     {
         var isEdited = !files.CompareNode(existing, new Differences()).IsEmpty;
         var wanted = isEdited ? files.PreviewNode(existing) : existing;
+        MachineFiles.RequireOwnAddress(wanted.Addresses.Bind);
         await files.RequireWritableAsync();
         using var held = files.TryLockData();
         var isRunning = held is null;
