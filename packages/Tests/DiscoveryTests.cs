@@ -139,6 +139,40 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         Assert.InRange(connections.Distinct().Count(), 1, 60);
     }
 
+    /// <summary>Bug: the stream began with an older state than the query before it, and an old address returned.</summary>
+    [Fact]
+    public async Task Outdated_state_of_a_stream_brings_no_instance_back()
+    {
+        const string Outdated = """
+            event: reset
+            data: {}
+
+            event: state
+            data: {"Index":1,"Instances":[{"Node":{"Node":"n","Address":"127.0.0.1"},"Service":{"ID":"moved","Service":"moved","Port":1},"Checks":[]}]}
+
+            event: synced
+            data: {"Index":1}
+            id: 1
+
+
+            """;
+        await using var gateway = await Gateway.StartAsync(Agent);
+        await using var callee = await StartAsync("moved");
+        await using var caller = await StartCallerAsync(it =>
+            it.Configuration["Praetor:Address"] = $"{gateway.Address}"
+        );
+        var reads = 0;
+        gateway.Fault = it =>
+            it.Path == "/v1/praetor/watch" ? Results.Text(Outdated, "text/event-stream").ExecuteAsync
+            : Interlocked.Increment(ref reads) > 1 ? Gateway.HangAsync
+            : null;
+
+        await ResolveAsync(caller, "http://moved");
+        await Eventually.TrueAsync(() => reads > 1);
+
+        Assert.Equal(callee.Urls, await ResolveAsync(caller, "http://moved"));
+    }
+
     // Steeltoe#343
     [Fact]
     [Trait("Needs", "Time")]

@@ -76,6 +76,7 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
         var unwatchedSince = _known.GetValueOrDefault(service)?.UnwatchedSince;
         var streamEnded = time.GetTimestamp();
         var pause = service is { IsPreparedQuery: false, Peer: null } ? TimeSpan.Zero : TimeSpan.MaxValue;
+        var index = 0UL;
         while (true)
         {
             var watch = client.WatchAsync(
@@ -86,6 +87,7 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
             await foreach (var found in watch.ConfigureAwait(false))
             {
                 unwatchedSince = null;
+                index = found.Index;
                 await publish(found).ConfigureAwait(false);
                 if (
                     HasHealthy(found.Value)
@@ -97,14 +99,18 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
                 }
             }
 
-            pause = await StreamAsync(service, publish, cancellationToken).ConfigureAwait(false);
+            pause = await StreamAsync(service, index, publish, cancellationToken).ConfigureAwait(false);
             streamEnded = time.GetTimestamp();
         }
     }
 
-    /// <summary>Returns how long to use queries before the next stream.</summary>
+    /// <summary>
+    /// Returns how long to use queries before the next stream. A stream can begin with a state from before the
+    /// <paramref name="index"/> of the last query. That state is not published, because removed instances would return.
+    /// </summary>
     private async Task<TimeSpan> StreamAsync(
         ServiceName service,
+        ulong index,
         Func<QueryResult<IReadOnlyList<ServiceEntry>>, Task> publish,
         CancellationToken cancellationToken
     )
@@ -131,7 +137,7 @@ internal sealed class InstanceReader(PraetorClient client, TimeProvider time)
             {
                 changes.ApplyTo(copy);
                 var instances = MovedInstances.KeepNewest(copy.Values);
-                if (!HasHealthy(instances))
+                if (changes.Index < index || !HasHealthy(instances))
                 {
                     break;
                 }
