@@ -16,6 +16,9 @@ internal sealed record NewService : INewInstance
     /// <summary>The metadata key that marks the registrations of <c>services add</c> and <c>gateway add</c>.</summary>
     public const string MetaKey = "praetor-services-add";
 
+    // Ends the notes of a check whose URL has credentials.
+    private const string CredentialsMark = " with credentials";
+
     // The longest label in DNS.
     private const int NameLengthMax = 63;
 
@@ -58,7 +61,10 @@ internal sealed record NewService : INewInstance
     /// An agent does not reveal the target of a check, so the check's notes repeat the URL without its credentials.
     /// </summary>
     private string CheckNote =>
-        CheckUrl()?.GetComponents(UriComponents.AbsoluteUri & ~UriComponents.UserInfo, UriFormat.UriEscaped) ?? "";
+        CheckUrl() is { } url
+            ? url.GetComponents(UriComponents.AbsoluteUri & ~UriComponents.UserInfo, UriFormat.UriEscaped)
+                + (url.UserInfo.Length > 0 ? CredentialsMark : "")
+            : "";
 
     /// <summary>
     /// Reads a registered service back, without its check. The agent has merged config entries into the sidecar, so a
@@ -80,6 +86,10 @@ internal sealed record NewService : INewInstance
                 select new Upstream(it.DestinationName, it.LocalBindPort),
             ],
         };
+
+    /// <summary>Returns the URL of a registered check, or null if the URL has credentials, which cannot be read.</summary>
+    public static string? ReadCheck(HealthCheck check) =>
+        check.Notes.EndsWith(CredentialsMark, StringComparison.Ordinal) ? null : check.Notes;
 
     /// <summary>
     /// Whether the text is valid as a service identity, and within the names of a systemd unit, a user and a file.

@@ -215,7 +215,13 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             await _proxy.ReplaceTokenAsync(newSecret);
         }
 
-        await client.Agent.RegisterServiceAsync(service.Definition(secret), cancellationToken);
+        // A check has its own copy of the token, so it gets a new token only if it is registered again.
+        var keptCheck = newSecret is not null && change.Check.Length == 0 ? existing.Check : null;
+        var url = keptCheck is null ? change.Check : NewService.ReadCheck(keptCheck);
+        await client.Agent.RegisterServiceAsync(
+            (service with { Check = url ?? "" }).Definition(secret),
+            cancellationToken
+        );
         List<string> lines =
         [
             $"Updated the service {id} on {found.Node}.",
@@ -224,6 +230,13 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         if (newSecret is not null)
         {
             lines.Add($"  Token:     replaced with {found.Accessor}");
+        }
+
+        if (url is null)
+        {
+            lines.Add(
+                "  Check:     still has the old token. Before you delete that token, repeat the command with the check's URL and credentials in -check."
+            );
         }
 
         if (service.Port != before.Port && change.Check.Length == 0)

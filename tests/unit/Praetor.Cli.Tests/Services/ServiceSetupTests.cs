@@ -67,7 +67,7 @@ public sealed class ServiceSetupTests : IDisposable
 
         Assert.Same(registration, _agent.Registration);
         Assert.True((await UpdateAsync(new() { Check = "http://user:new@localhost:8080/health" })).IsChange);
-        Assert.Equal(service.Check, $"{_agent.Registration?["Check"]?["Notes"]}");
+        Assert.Equal($"{service.Check} with credentials", $"{_agent.Registration?["Check"]?["Notes"]}");
     }
 
     [Fact]
@@ -136,6 +136,40 @@ public sealed class ServiceSetupTests : IDisposable
         Assert.Equal(isReplaced, _host.System.Read(TokenFile) == $"{ClientSecret}\n");
         Assert.Equal(isReplaced ? ["systemctl restart consul-sidecar@web"] : [], _host.Commands);
         Assert.False((await UpdateAsync(new() { Port = port })).IsChange);
+    }
+
+    /// <summary>Bug: the check kept the deleted token, so the catalog rejected the check, and later the service.</summary>
+    [Theory]
+    [InlineData("http://localhost:8080/health?a=1", "HTTP", "http://localhost:8080/health?a=1")]
+    [InlineData("tcp://localhost:8080", "TCP", "localhost:8080")]
+    public async Task New_token_is_registered_together_with_the_check(string check, string kind, string target)
+    {
+        await AddAsync(Web with { Check = check });
+        _agent.ClientTokenFields = WebIdentity;
+
+        await UpdateAsync(new());
+
+        Assert.Equal(
+            $"{ClientSecret} {target}",
+            $"{_agent.Registration?["Token"]} {_agent.Registration?["Check"]?[kind]}"
+        );
+    }
+
+    [Fact]
+    public async Task New_token_needs_the_URL_of_a_check_with_credentials()
+    {
+        const string Check = "http://user:secret@localhost:8080/health";
+        await AddAsync(Web with { Check = Check });
+        _agent.ClientTokenFields = WebIdentity;
+
+        Assert.Contains("still has the old token", (await UpdateAsync(new())).Output, StringComparison.Ordinal);
+        Assert.Null(_agent.Registration?["Check"]);
+
+        await UpdateAsync(new() { Check = Check });
+        Assert.Equal(
+            $"{ClientSecret} {Check}",
+            $"{_agent.Registration?["Token"]} {_agent.Registration?["Check"]?["HTTP"]}"
+        );
     }
 
     [Fact]
