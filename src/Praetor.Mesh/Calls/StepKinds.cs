@@ -26,7 +26,8 @@ internal static class StepKinds
     public static readonly CallStep SourceUndeclared = Critical(
         "source-undeclared",
         "A sidecar of the source service has no upstream for the destination",
-        "Add the destination to proxy.upstreams in the source service's registration"
+        "Add the destination to proxy.upstreams in the source service's registration. If a route or a redirect leads to "
+            + "this destination, check the call to the source's own upstream instead"
     );
     public static readonly CallStep SourceDeclared = Passing(
         "source-declared",

@@ -20,7 +20,10 @@ public static class TrafficSteps
     private static readonly (string Error, string Remedy)[] Remedies =
     [
         (CallErrors.CannotConnect, "Check that a process listens at that address, and that no firewall blocks it"),
-        (CallErrors.NoHealthyInstance, "Start an instance, or fix the problem that its failing check reports"),
+        (
+            CallErrors.NoHealthyInstance,
+            "Start an instance, or fix the problem that its failing check reports. If the source should not call this service, check the routes and redirects of its upstreams"
+        ),
         (CallErrors.RateLimit, "Raise the rate limit in the destination's service-defaults, or send fewer requests"),
     ];
 

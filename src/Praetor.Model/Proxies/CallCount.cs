@@ -93,8 +93,8 @@ public sealed partial record CallCount
     public double Milliseconds { get; init; }
 
     /// <summary>
-    /// About how many HTTP requests have passed in the last 30 seconds. One interval has too few requests for a
-    /// percentile.
+    /// About how many HTTP requests have passed or timed out in the last 30 seconds. One interval has too few requests
+    /// for a percentile.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public double RecentRequests { get; init; }

@@ -174,7 +174,10 @@ internal sealed class CallCounts
                 || series.Outcome is CallOutcomes.Timeout or CallOutcomes.Abandoned;
             var kept = Math.Exp(-Math.Max(0, (now - _requests.At).TotalSeconds) / RecentSeconds);
             var slow = Interlocked.Exchange(ref RecentSlow, 0);
-            _requests = isTimed ? ((kept * _requests.All) + recent, (kept * _requests.Slow) + slow, now) : default;
+
+            // A request that hangs until its timeout is slower than any response.
+            var mayBeSlow = isTimed || series.Outcome == CallOutcomes.Timeout;
+            _requests = mayBeSlow ? ((kept * _requests.All) + recent, (kept * _requests.Slow) + slow, now) : default;
             return new CallCount
             {
                 IsInbound = series.IsInbound,

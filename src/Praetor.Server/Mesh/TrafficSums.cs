@@ -96,7 +96,10 @@ internal static class TrafficSums
         var passed = counts.Where(static it => it.Outcome == CallOutcomes.Passed).ToList();
 
         // Only the source knows whether the timeout of its route has been raised.
-        var timed = (outbound.Any() ? outbound : ends[true]).Where(static it => it.Rate > 0).ToList();
+        // Timeouts are rare, so they also count in an interval that had none.
+        var timed = (outbound.Any() ? outbound : ends[true])
+            .Where(static it => it.Rate > 0 || it.Failure == CallOutcomes.Timeout)
+            .ToList();
         return new EdgeTraffic
         {
             Rate = ends.Max(GetRate),

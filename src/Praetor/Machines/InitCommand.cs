@@ -268,7 +268,7 @@ internal sealed class InitCommand : SetUpCommand
                 praetor settings backups /var/backups/consul    # take a backup every hour
                 praetor resolver enable                         # resolve service names on a host
                 praetor services token web -node NODE           # create a token for a service
-                praetor services add web -port 8080 -mesh       # add the service on NODE, with that token
+                praetor services add web -port 8080 -mesh -protocol http    # on NODE, with that token
             """;
     }
 

@@ -42,6 +42,11 @@ public sealed class CallCountsTests
         Assert.Equal(0, CollectReports(["web"])[0][0].RecentSlowRequests);
     }
 
+    /// <summary>Bug: <c>status</c> was green while one request in 14 hung until its timeout.</summary>
+    [Fact]
+    public void Requests_that_time_out_count_as_slow() =>
+        Assert.Equal(2, CollectReports(["hung", "hung"])[0][0].RecentSlowRequests);
+
     [Fact]
     public void The_largest_report_is_accepted_and_old_series_make_room_for_new_ones()
     {
@@ -111,9 +116,13 @@ public sealed class CallCountsTests
                         callers,
                         it =>
                             counts.Count(
-                                new(IsInbound: true, (it, ""), CallOutcomes.Passed),
+                                new(
+                                    IsInbound: true,
+                                    (it, ""),
+                                    it == "hung" ? CallOutcomes.Timeout : CallOutcomes.Passed
+                                ),
                                 TimeSpan.FromMilliseconds(8),
-                                isSlow: it == "slow"
+                                isSlow: it is "slow" or "hung"
                             )
                     );
                 }
