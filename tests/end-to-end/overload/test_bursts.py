@@ -51,13 +51,13 @@ def encode_http2(load, path, fields):
     return start + b"".join(encode_frame(CONTINUATION, 0, 1, it) for it in literals)
 
 
-def send_at_once(address, port, protocol, count, data):
+def send_at_once(address, port, protocol, count, data, network):
     """Returns how many connections were opened. Each address opens 190, and no request is ever finished."""
     with contextlib.ExitStack() as stack:
         held = []
         for n in range(count):
             with contextlib.suppress(OSError):
-                held.append(stack.enter_context(connect(address, port, f"127.9.9.{1 + n // 190}", protocol)))
+                held.append(stack.enter_context(connect(address, port, f"{network}.{1 + n // 190}", protocol)))
         opened = len(held)
         for start in range(0, len(data), PIECE_LENGTH):
             held = [it for it in held if try_send(it, data[start : start + PIECE_LENGTH])]
@@ -105,8 +105,9 @@ def test_process_with_512_mib_survives(role, protocol, load, request):
     data = encode(load, path, [(f"t{n}", "a" * fields[1]) for n in range(fields[0])])
     wait_until(serves, "ordinary requests succeed before the load")
 
-    for _ in range(ROUNDS):
-        opened = send_at_once(agent.address, port, protocol, count, data)
+    # Each round has new addresses. A close waits behind an unread body, so the old addresses can still be at their limit.
+    for number in range(ROUNDS):
+        opened = send_at_once(agent.address, port, protocol, count, data, network=f"127.9.{9 + number}")
         ended = time.monotonic()
         victim.assert_running()
         wait_until(serves, "ordinary requests succeed after the load")
