@@ -12,8 +12,11 @@ public static class MemoryCosts
     /// <summary>Most of this memory belongs to OpenSSL, and counts for the container but not for the heap.</summary>
     public const int HttpsConnection = 48 * 1024;
 
-    /// <summary>The buffer of a TLS connection that has received a full record, until that record has been read.</summary>
-    public const int TlsRecord = 32 * 1024;
+    /// <summary>
+    /// A client's TLS connection to the built-in proxy, including the buffers for one full record. All connections can
+    /// receive a record at once, and TLS allocates these buffers before the proxy can charge for them.
+    /// </summary>
+    public const int TlsDownstream = 80 * 1024;
 
     /// <summary>What a TLS connection to an upstream needs in addition during its handshake.</summary>
     public const int TlsHandshake = 48 * 1024;

@@ -40,9 +40,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
             ThreadPool.UnsafeQueueUserWorkItem(CloseForMemory, downstream, preferLocal: false)
         );
         downstream.Charge = charge;
-        charge.Add(
-            downstream.Connection.Stream is SslStream ? MemoryCosts.HttpsConnection : MemoryCosts.HttpConnection
-        );
+        charge.Add(downstream.Connection.Stream is SslStream ? MemoryCosts.TlsDownstream : MemoryCosts.HttpConnection);
         using var pool = new MeteredPool(charge);
 
         // Kestrel continues inline on the reading thread. The pipe must hold the largest request head.
@@ -136,7 +134,6 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     )
     {
         var hasHalfClosed = false;
-        var recordBytes = 0;
         try
         {
             while (true)
@@ -153,14 +150,6 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
                 }
 
                 pipe.Advance(count);
-
-                // After a full block, TLS probably holds the rest of its record.
-                var bytes = count == block.Length && stream is SslStream ? MemoryCosts.TlsRecord : 0;
-                if (bytes != recordBytes)
-                {
-                    charge.Add(bytes - recordBytes);
-                    recordBytes = bytes;
-                }
 
                 // Without this wait, each connection would fill its pipe while the meter holds Kestrel back.
                 await charge.WaitForRoomAsync(hasNewRequests: false);
