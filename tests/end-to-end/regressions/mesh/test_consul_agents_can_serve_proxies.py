@@ -56,7 +56,11 @@ def normalize(value, path=()):
 
 
 def list_ignored_fields(record):
-    """The kind of a wildcard's link is up to date here (docs/compatibility/config-entries.md). Consul's agent sets the consistency itself."""
+    """The kind of a wildcard's link is up to date here (docs/compatibility/config-entries.md). Consul's agent sets the
+    consistency itself. Later releases of Consul need `AutoHostRewrite` in a terminating gateway's link, and 1.16.4 skips it.
+    """
+    if record.get("GatewayKind") == "terminating-gateway":
+        return {"AutoHostRewrite"}
     return {"ServiceKind"} if record.get("FromWildcard") else {"ConsistencyLevel"}
 
 
