@@ -148,7 +148,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
             data: {}
 
             event: state
-            data: {"Index":1,"Instances":[{"Node":{"Node":"n","Address":"127.0.0.1"},"Service":{"ID":"moved","Service":"moved","Port":1},"Checks":[]}]}
+            data: {"Index":1,"Instances":[{"Node":{"Node":"n","Address":"127.0.0.1"},"Service":{"ID":"relocated","Service":"relocated","Port":1},"Checks":[]}]}
 
             event: synced
             data: {"Index":1}
@@ -157,7 +157,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
 
             """;
         await using var gateway = await Gateway.StartAsync(Agent);
-        await using var callee = await StartAsync("moved");
+        await using var callee = await StartAsync("relocated");
         await using var caller = await StartCallerAsync(it =>
             it.Configuration["Praetor:Address"] = $"{gateway.Address}"
         );
@@ -167,10 +167,10 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
             : Interlocked.Increment(ref reads) > 1 ? Gateway.HangAsync
             : null;
 
-        await ResolveAsync(caller, "http://moved");
+        await ResolveAsync(caller, "http://relocated");
         await Eventually.TrueAsync(() => reads > 1);
 
-        Assert.Equal(callee.Urls, await ResolveAsync(caller, "http://moved"));
+        Assert.Equal(callee.Urls, await ResolveAsync(caller, "http://relocated"));
     }
 
     // Steeltoe#343
