@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Praetor.EndToEnd.Processes;
 
@@ -65,14 +64,21 @@ public sealed class HttpKeyTests
         using var tooMany = await agent.Http.PutAsync("/v1/txn", operations);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, tooMany.StatusCode);
 
-        var others = Enumerable.Range(0, 3).Select(_ => new TcpClient("127.0.0.1", agent.HttpPort)).ToList();
-        using var another = new HttpClient { BaseAddress = agent.Http.BaseAddress };
-        await Eventually.HoldsAsync(
-            "a further connection is refused",
-            async () => (await another.GetAsync("/v1/agent/version")).StatusCode,
-            static status => status == HttpStatusCode.TooManyRequests
-        );
-        others.ForEach(static client => client.Dispose());
+        // Each client keeps its connection, and its response shows that the agent has counted that connection.
+        // The connections of the requests above can still count, so the limit may be reached before the fourth client.
+        var clients = Enumerable
+            .Range(0, 4)
+            .Select(_ => new HttpClient { BaseAddress = agent.Http.BaseAddress })
+            .ToList();
+        var statuses = new List<HttpStatusCode>();
+        foreach (var client in clients)
+        {
+            using var response = await client.GetAsync("/v1/agent/version");
+            statuses.Add(response.StatusCode);
+        }
+
+        clients.ForEach(static client => client.Dispose());
+        Assert.Contains(HttpStatusCode.TooManyRequests, statuses);
     }
 
     [Fact]
