@@ -51,6 +51,20 @@ public sealed class SyncScheduleTests
     }
 
     [Fact]
+    public void Retries_without_a_leader_start_fast_again_after_a_success()
+    {
+        for (var failures = 0; failures < 10; failures++)
+        {
+            _schedule.RecordFailure(RpcErrorKind.LeaderUnavailable, Now, Members);
+        }
+
+        _schedule.RecordFullSync(Now, Members);
+        _schedule.RecordFailure(RpcErrorKind.LeaderUnavailable, Now, Members);
+
+        Assert.InRange(SecondsToFullSync, 0, 1);
+    }
+
+    [Fact]
     public void Agent_is_cut_off_from_its_second_failure_until_a_success()
     {
         _schedule.RecordFailure(RpcErrorKind.Unavailable, Now, Members);
@@ -103,5 +117,14 @@ public sealed class SyncScheduleTests
         _ = _schedule.RecordComparison(first);
 
         Assert.Equal(writes, _schedule.RecordComparison(second));
+    }
+
+    [Fact]
+    public void Agent_that_has_lost_its_node_does_not_write_after_a_rate_limited_comparison()
+    {
+        _ = _schedule.RecordComparison(error: null);
+        _ = _schedule.RecordComparison(RpcErrorKind.Other);
+
+        Assert.False(_schedule.RecordComparison(RpcErrorKind.RateLimited));
     }
 }

@@ -198,6 +198,38 @@ public sealed class ServerConnectionsTests
         Assert.Equal(RpcErrorKind.LeaderUnavailable, result.Error?.Kind);
     }
 
+    /// <summary>
+    /// After an orderly close, the kernel would keep sending the failed write. <see cref="FailedWriteTests"/> checks when
+    /// a connection is reset.
+    /// </summary>
+    [Fact]
+    public async Task Failed_write_to_a_silent_server_ends_with_a_TCP_reset()
+    {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        await using var connections = new ServerConnections(
+            new ServerDialer(static () => new PortTls(), TimeProvider.System),
+            new NoGrpc(),
+            TimeSpan.FromSeconds(60),
+            TimeProvider.System,
+            NullLogger<ServerConnections>.Instance
+        );
+        var server = new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false);
+        using var caller = new CancellationTokenSource();
+        var write = connections.CallAsync(server, KvMethods.Apply, new KvsRequest(), caller.Token).AsTask();
+        using var connection = await listener.AcceptTcpClientAsync(deadline.Token);
+        var stream = connection.GetStream();
+        // These bytes are more than the connection's first byte and its yamux headers, so the write has been sent.
+        await stream.ReadExactlyAsync(new byte[64], deadline.Token);
+
+        caller.Cancel();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => write);
+        var end = await Assert.ThrowsAsync<IOException>(() => stream.CopyToAsync(Stream.Null, deadline.Token));
+        Assert.Equal(SocketError.ConnectionReset, Assert.IsType<SocketException>(end.InnerException).SocketErrorCode);
+    }
+
     /// <summary>Reads what the connection is for, and closes it, as a server with verify_incoming does.</summary>
     private static async Task RejectAsync(TcpListener listener)
     {
