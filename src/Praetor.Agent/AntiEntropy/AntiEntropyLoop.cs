@@ -163,7 +163,8 @@ internal sealed partial class AntiEntropyLoop(
         var isFull = _schedule.NeedsFullSync(Now);
         var error = isFull ? await CompareAsync(stopping) : null;
         _rejection = error is { Kind: RpcErrorKind.Other or RpcErrorKind.PermissionDenied } ? error.Text : null;
-        var outcome = _schedule.RecordComparison(error?.Kind) ? await _writer.WriteChangesAsync(stopping) : null;
+        var mayWrite = _schedule.RecordComparison(error?.Kind);
+        var outcome = mayWrite ? await _writer.WriteChangesAsync(stopping) : null;
         if ((error ?? outcome?.Unreachable) is { } failure)
         {
             RecordFailure(failure);

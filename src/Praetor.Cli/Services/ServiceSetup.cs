@@ -441,7 +441,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         check switch
         {
             { Status: "passing" } => "passing",
-            { Output: "" } => "has not run yet. To see its result, run `praetor health`.",
+            { Output: "" } => "has not run yet. If it fails, `praetor health` shows why.",
             _ => $"{check.Status}: {Columns.Printable(check.Output.Split('\n')[0])}",
         };
 

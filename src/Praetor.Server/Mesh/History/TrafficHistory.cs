@@ -55,7 +55,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
             var now = Now;
             var step = TrafficWindow.ToStep(now);
             SweepIfDueLocked(step);
-            if (FindSeriesLocked(growth, now) is not { } series)
+            if (FindOrAddSeriesLocked(growth, now) is not { } series)
             {
                 _truncatedAtStep = step;
                 return;
@@ -151,7 +151,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
     }
 
     /// <summary>Returns null if there is no room. At least half of the memory stays free for the calls.</summary>
-    private TrafficSeries? FindSeriesLocked(CounterGrowth growth, double now)
+    private TrafficSeries? FindOrAddSeriesLocked(CounterGrowth growth, double now)
     {
         var destination = growth.Ends.Destination;
         var key = new SeriesKey(growth.Ends.Source, growth.Counts.Later.Subset, growth.Counts.Later.IsInbound);
