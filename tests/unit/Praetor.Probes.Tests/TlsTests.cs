@@ -7,7 +7,7 @@ using Xunit;
 namespace Praetor.Probes.Tests;
 
 /// <summary>
-/// Issue 13 (12): what checks over TLS verify, and what they say when they do not accept a certificate.
+/// What checks over TLS verify, and what they say when they do not accept a certificate.
 /// </summary>
 public sealed class TlsTests
 {

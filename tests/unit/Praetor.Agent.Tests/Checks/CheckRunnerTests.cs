@@ -184,7 +184,7 @@ public sealed class CheckRunnerTests : IDisposable
     }
 
     /// <summary>
-    /// Issue 13 (2): the report set a new deadline, but did not wake the loop, which slept without one.
+    /// Bug: the report set a new deadline, but did not wake the loop, which slept without one.
     /// </summary>
     [Fact]
     public void A_service_that_reports_once_after_an_expiry_expires_again()

@@ -22,7 +22,7 @@ using Xunit;
 namespace Praetor.Agent.Tests.Registration;
 
 /// <summary>
-/// Issue 13 (3). Goal: when the agent has responded to a registration, a report or a maintenance request, the catalog
+/// Goal: when the agent has responded to a registration, a report or a maintenance request, the catalog
 /// has the change. Method: a whole agent over a naive catalog whose responses take some milliseconds, looked at right
 /// after each call.
 /// </summary>

@@ -64,7 +64,7 @@ public sealed class RegistrarTests
         });
 
     /// <summary>
-    /// Issue 13 (8): it turned critical and lost its output, and with it the last output told when it expires.
+    /// Bug: the check turned critical, and lost the output that it reports when it expires.
     /// </summary>
     [Fact]
     public void A_check_that_is_registered_again_by_itself_keeps_its_state_and_output() =>
@@ -138,7 +138,7 @@ public sealed class RegistrarTests
             Assert.Equal(TimeSpan.FromMinutes(5), _world.Local.View.NextOutputDue);
         });
 
-    /// <summary>Issue 13 (28). Go's clients send all members, so that most of them are zero.</summary>
+    /// <summary>Go's clients send all members, so that most of them are zero.</summary>
     [Theory]
     [InlineData("""{}""")]
     [InlineData("""{"H2PingUseTLS":false}""")]

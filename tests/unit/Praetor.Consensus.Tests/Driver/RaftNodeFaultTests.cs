@@ -65,7 +65,7 @@ public sealed class RaftNodeFaultTests
     }
 
     /// <summary>
-    /// Issue 13.18. Goal: while the disk of a single server stalls, reads are served and the log says what is wrong.
+    /// Goal: while the disk of a single server stalls, reads are served and the log says what is wrong.
     /// Method: a disk that takes 12 s for a sync, and more writes than the loops can queue for it.
     /// </summary>
     [Fact]
@@ -272,7 +272,7 @@ public sealed class RaftNodeFaultTests
         Assert.Contains("two at b:8300, three at c:8300", warning.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>Issue 13.20: the advice to remove node-id ended in an unhandled exception.</summary>
+    /// <summary>Bug: the advice to remove node-id ended in an unhandled exception.</summary>
     [Fact]
     public void Server_with_the_wrong_ID_is_rejected_and_the_error_names_the_stored_ID()
     {

@@ -27,7 +27,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     /// <summary>
-    /// Issue 13.6: a kill during the first start left a term without a log, and no server was ever elected.
+    /// Bug: a kill during the first start left a term without a log, and no server was ever elected.
     /// </summary>
     [Theory]
     [InlineData(true)]
@@ -67,7 +67,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         }
     }
 
-    /// <summary>Issue 13.10: 9,800 entries were gone, and the log spoke of 143 bytes.</summary>
+    /// <summary>Bug: 9,800 entries were gone, and the log spoke of 143 bytes.</summary>
     [Fact]
     public void Log_whose_end_is_cut_off_is_rejected_with_the_missing_entries_until_the_operator_accepts()
     {
@@ -257,7 +257,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Live([]);
     }
 
-    /// <summary>Issue 13.10: a corrupt entry in the middle is rejected; accepting cuts the log there.</summary>
+    /// <summary>A corrupt entry in the middle is rejected; accepting cuts the log there.</summary>
     [Fact]
     public void Corrupt_entry_fails_the_start_and_the_log_is_truncated_if_the_operator_accepts()
     {
@@ -270,7 +270,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Assert.Equal(Commands(1, commands.Count), commands);
     }
 
-    /// <summary>Issue 13.16: whatever byte is damaged, a snapshot that covers it is enough to start.</summary>
+    /// <summary>Whatever byte is damaged, a snapshot that covers it is enough to start.</summary>
     [Fact]
     public void Damage_that_the_newest_snapshot_covers_is_skipped_with_a_warning()
     {

@@ -135,7 +135,7 @@ public sealed class LogRecoveryTests
     }
 
     /// <summary>
-    /// Issue 13.11. A value held the bytes of a record that claims to have been written after everything before it was
+    /// A value held the bytes of a record that claims to have been written after everything before it was
     /// durable. Its write was torn, and the server failed to start, for good.
     /// </summary>
     [Fact]

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Serving;
 
-/// <summary>Issue 13.14: connections must leave file descriptors for the Raft log.</summary>
+/// <summary>Connections must leave file descriptors for the Raft log.</summary>
 public sealed class LimitedTransportTests
 {
     [Theory]

@@ -128,7 +128,7 @@ public sealed class CheckScheduleTests
             _schedule.TryRenew("t", "", At(i));
         }
 
-        // Issue 13 (23): each report left 74 bytes behind until its TTL had passed.
+        // Bug: each report left 74 bytes behind until its TTL had passed.
         Assert.Equal(1, _schedule.DeadlineCount);
         Assert.Equal(At(109), _schedule.NextExpiry);
         Assert.NotNull(_schedule.TakeExpired(At(109)));

@@ -7,7 +7,7 @@ using Xunit;
 namespace Praetor.Model.Tests.Json;
 
 /// <summary>
-/// Issue 13 (13): the bodies of <c>/v1/agent/service/register</c>, <c>/v1/agent/check/register</c> and
+/// The bodies of <c>/v1/agent/service/register</c>, <c>/v1/agent/check/register</c> and
 /// <c>/v1/agent/check/update</c>, each member null or of the wrong type.
 /// </summary>
 public sealed class AgentBodyTests

@@ -7,7 +7,7 @@ namespace Praetor.Processes.Tests.Self;
 
 public sealed class OpenFileLimitTests
 {
-    /// <summary>Issue 13.14: with the usual soft limit of 1,024 a thousand connections ended the server.</summary>
+    /// <summary>Bug: with the usual soft limit of 1,024 a thousand connections ended the server.</summary>
     [Fact]
     public async Task The_soft_limit_is_raised_to_the_hard_limit_but_not_for_children()
     {
