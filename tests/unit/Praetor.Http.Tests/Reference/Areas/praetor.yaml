@@ -215,7 +215,8 @@ operations:
     summary: Read the traffic of a service
     description: >-
       Returns the rates and the latency of the calls to one service during the last hour, as the built-in proxies have
-      reported them to the leader. An interval without reports has no sample.
+      reported them to the leader. An interval without reports has no sample. This endpoint is beta, so its response can
+      change in a minor release.
     permission: >-
       `service:read` and `intention:read` on the service. The response omits the calls of the downstream services that
       the token may not read.
