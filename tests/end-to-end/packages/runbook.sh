@@ -49,7 +49,7 @@ launch db database python3 -m http.server 5432 --directory "$(mktemp -d)"
 follow s1 'gateway token terminating' >"$work/tokens"
 at c3 export "DB_TOKEN=$(sed -n 2p "$work/tokens")" "EGRESS_TOKEN=$(sed -n 3p "$work/tokens")"
 follow c3 'gateway add terminating'
-without_failed_calls follow c1 'services update'
+without_failed_calls follow c1 'services update web'
 eventually "web reaches the database" calls_database
 verify "gateways"
 
