@@ -184,7 +184,8 @@ public sealed partial class ServerConnections(
         }
         catch (Exception broken) when (broken is IOException or WireFormatException)
         {
-            var reason = session.ProbableRejection is { } rejection ? $"{broken.Message}: {rejection}" : broken.Message;
+            var cause = session.IsReset ? WatchedCalls.Lost(server) : session.ProbableRejection;
+            var reason = cause is null ? broken.Message : $"{broken.Message}: {cause}";
             LogCallFailed(logger, method.Name, server.Address, reason);
             return new RpcError(RpcErrorCode.Interrupted, reason);
         }

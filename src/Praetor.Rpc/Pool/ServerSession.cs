@@ -44,6 +44,9 @@ internal sealed class ServerSession : IAsyncDisposable
 
     public bool IsOpen => !_isReset && _session.IsOpen;
 
+    /// <summary>Whether this side has reset the connection, because a write failed while the server was silent.</summary>
+    public bool IsReset => _isReset;
+
     /// <summary>
     /// The likely cause if the connection closed before the server sent anything, and otherwise null. A server that
     /// rejects a client sends no error, and only logs the reason.

@@ -222,12 +222,14 @@ public sealed class ServerConnectionsTests
         var stream = connection.GetStream();
         // These bytes are more than the connection's first byte and its yamux headers, so the write has been sent.
         await stream.ReadExactlyAsync(new byte[64], deadline.Token);
+        var other = connections.CallAsync(server, KvMethods.Apply, new KvsRequest(), deadline.Token).AsTask();
 
         caller.Cancel();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => write);
         var end = await Assert.ThrowsAsync<IOException>(() => stream.CopyToAsync(Stream.Null, deadline.Token));
         Assert.Equal(SocketError.ConnectionReset, Assert.IsType<SocketException>(end.InnerException).SocketErrorCode);
+        Assert.Contains("lost contact with server s1 ", (await other).Error?.Text, StringComparison.Ordinal);
     }
 
     /// <summary>Reads what the connection is for, and closes it, as a server with verify_incoming does.</summary>
