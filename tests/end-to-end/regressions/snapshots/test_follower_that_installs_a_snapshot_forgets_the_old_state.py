@@ -8,8 +8,6 @@ https://github.com/etcd-io/etcd/issues/8411
 https://github.com/etcd-io/etcd/pull/13172
 """
 
-import re
-
 import pytest
 
 from harness.acl import build_acl_config, build_token_header
@@ -65,7 +63,7 @@ def test_follower_that_installs_a_snapshot_forgets_the_old_state():
     )
     heal_network()
     wait_until(lambda: behind.try_get("/v1/kv/filler?stale"), "the follower catches up")
-    assert re.search("(?i)install.*snapshot|snapshot.*install", behind.read_log()), "the follower gets a snapshot"
+    wait_until(lambda: "Installed remote snapshot" in behind.read_log(), "the follower logs that it got a snapshot")
     assert behind.get("/v1/kv/changed?stale", headers=reader).status == 403, (
         "#13883: the follower applies the changed policy"
     )
