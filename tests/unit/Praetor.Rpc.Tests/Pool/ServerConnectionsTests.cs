@@ -24,14 +24,7 @@ public sealed class ServerConnectionsTests
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var rejecting = RejectAsync(listener);
-        var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
-        await using var connections = new ServerConnections(
-            dialer,
-            new NoGrpc(),
-            TimeSpan.FromSeconds(60),
-            TimeProvider.System,
-            NullLogger<ServerConnections>.Instance
-        );
+        await using var connections = Create();
 
         var result = await connections.CallAsync(
             new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: true),
@@ -55,18 +48,8 @@ public sealed class ServerConnectionsTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
         var server = new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false);
-        await using var connections = new ServerConnections(
-            dialer,
-            new NoGrpc(),
-            TimeSpan.FromSeconds(60),
-            TimeProvider.System,
-            NullLogger<ServerConnections>.Instance
-        )
-        {
-            CallsPerConnectionMax = 1,
-        };
+        await using var connections = Create(callsPerConnectionMax: 1);
 
         var waiting = Enumerable
             .Range(0, ServerConnections.ConnectionsMax - 1)
@@ -116,15 +99,7 @@ public sealed class ServerConnectionsTests
             TimeProvider.System
         );
         using var stop = new CancellationTokenSource();
-        await using (
-            var connections = new ServerConnections(
-                dialer,
-                new NoGrpc(),
-                TimeSpan.FromHours(1),
-                TimeProvider.System,
-                NullLogger<ServerConnections>.Instance
-            )
-        )
+        await using (var connections = Create(dialer, callTimeout: TimeSpan.FromHours(1)))
         {
             // The server never responds, so all calls stay open.
             var read = new KeyRequest { MinQueryIndex = index };
@@ -151,16 +126,10 @@ public sealed class ServerConnectionsTests
         int minutes
     )
     {
-        await using var connections = new ServerConnections(
-            new ServerDialer(static () => new PortTls(), TimeProvider.System),
-            new NoGrpc(),
-            TimeSpan.Zero,
-            TimeProvider.System,
-            NullLogger<ServerConnections>.Instance
-        )
-        {
-            DefaultQueryTime = TimeSpan.FromMinutes(configured),
-        };
+        await using var connections = Create(
+            callTimeout: TimeSpan.Zero,
+            defaultQueryTime: TimeSpan.FromMinutes(configured)
+        );
 
         var timeout = connections.ComputeTimeout(new KeyRequest { MinQueryIndex = 1 });
 
@@ -178,14 +147,7 @@ public sealed class ServerConnectionsTests
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var rejecting = RejectAsync(listener);
-        var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
-        await using var connections = new ServerConnections(
-            dialer,
-            new NoGrpc(),
-            TimeSpan.FromSeconds(60),
-            TimeProvider.System,
-            NullLogger<ServerConnections>.Instance
-        );
+        await using var connections = Create();
 
         var result = await connections.CallAsync(
             new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false),
@@ -208,13 +170,7 @@ public sealed class ServerConnectionsTests
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        await using var connections = new ServerConnections(
-            new ServerDialer(static () => new PortTls(), TimeProvider.System),
-            new NoGrpc(),
-            TimeSpan.FromSeconds(60),
-            TimeProvider.System,
-            NullLogger<ServerConnections>.Instance
-        );
+        await using var connections = Create();
         var server = new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false);
         using var caller = new CancellationTokenSource();
         var write = connections.CallAsync(server, KvMethods.Apply, new KvsRequest(), caller.Token).AsTask();
@@ -231,6 +187,24 @@ public sealed class ServerConnectionsTests
         Assert.Equal(SocketError.ConnectionReset, Assert.IsType<SocketException>(end.InnerException).SocketErrorCode);
         Assert.Contains("lost contact with server s1 ", (await other).Error?.Text, StringComparison.Ordinal);
     }
+
+    private static ServerConnections Create(
+        ServerDialer? dialer = null,
+        TimeSpan? callTimeout = null,
+        TimeSpan defaultQueryTime = default,
+        int callsPerConnectionMax = int.MaxValue
+    ) =>
+        new(
+            dialer ?? new ServerDialer(static () => new PortTls(), TimeProvider.System),
+            new NoGrpc(),
+            callTimeout ?? TimeSpan.FromSeconds(60),
+            TimeProvider.System,
+            NullLogger<ServerConnections>.Instance
+        )
+        {
+            DefaultQueryTime = defaultQueryTime,
+            CallsPerConnectionMax = callsPerConnectionMax,
+        };
 
     /// <summary>Reads what the connection is for, and closes it, as a server with verify_incoming does.</summary>
     private static async Task RejectAsync(TcpListener listener)
