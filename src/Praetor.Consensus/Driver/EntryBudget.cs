@@ -9,14 +9,17 @@ namespace Praetor.Consensus.Driver;
 internal sealed class EntryBudget(long bytesMax, TimeProvider time)
 {
     // A caller that waits holds its entry too, and not every caller can be cancelled. New claims therefore fail while
-    // the queue is both long and slow. A working disk stores a burst in less than this time.
+    // the queue is both long and slow. It is slow if it has stopped moving, or if its oldest claim has waited for as
+    // long as a request may wait in the fair queue by default. A working disk can need several seconds for a burst.
     private const int WaitingBudgetsMax = 2;
-    private static readonly TimeSpan SlowWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(10);
 
     private readonly Lock _gate = new();
     private readonly LinkedList<Waiter> _waiting = [];
     private long _waitingBytes;
     private long _heldBytes;
+    private long _movedAt;
     private bool _isClosed;
 
     public bool TryClaim(long bytes)
@@ -35,7 +38,7 @@ internal sealed class EntryBudget(long bytesMax, TimeProvider time)
         LinkedListNode<Waiter> place;
         lock (_gate)
         {
-            if (_waitingBytes > WaitingBudgetsMax * bytesMax && time.GetElapsedTime(_waiting.First().Since) > SlowWait)
+            if (_waitingBytes > WaitingBudgetsMax * bytesMax && IsSlowLocked())
             {
                 return false;
             }
@@ -80,6 +83,12 @@ internal sealed class EntryBudget(long bytesMax, TimeProvider time)
         }
     }
 
+    private bool IsSlowLocked()
+    {
+        var waited = time.GetElapsedTime(_waiting.First().Since);
+        return waited > WaitMax || (waited > StallMax && time.GetElapsedTime(_movedAt) > StallMax);
+    }
+
     private bool FitsLocked(long bytes) => _heldBytes == 0 || _heldBytes + bytes <= bytesMax || _isClosed;
 
     private void GrantLocked()
@@ -87,6 +96,7 @@ internal sealed class EntryBudget(long bytesMax, TimeProvider time)
         while (_waiting.First is { } next && FitsLocked(next.Value.Bytes))
         {
             RemoveLocked(next);
+            _movedAt = time.GetTimestamp();
             _heldBytes += next.Value.Granted.TrySetResult(true) ? next.Value.Bytes : 0;
         }
     }

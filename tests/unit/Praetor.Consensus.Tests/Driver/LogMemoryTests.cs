@@ -51,7 +51,7 @@ public sealed class LogMemoryTests
         );
 
     [Fact]
-    public void Backlog_on_a_slow_disk_rejects_large_writes_but_accepts_small_writes() =>
+    public void Backlog_on_a_stalled_disk_rejects_large_writes_but_accepts_small_writes() =>
         RunWithSlowDisk(
             async (node, _) =>
             {
@@ -69,6 +69,23 @@ public sealed class LogMemoryTests
                 await writes;
                 Assert.Equal(101, _machine.Applied.Count);
             }
+        );
+
+    /// <summary>Bug: a disk that stored 240 MB per second rejected three quarters of a burst of 500 MiB.</summary>
+    [Theory]
+    [InlineData(2, ProposeStatus.Applied)]
+    [InlineData(11, ProposeStatus.Backlogged)]
+    public void Backlog_on_a_working_disk_rejects_writes_only_after_ten_seconds(int seconds, ProposeStatus expected) =>
+        RunWithSlowDisk(
+            async (node, _) =>
+            {
+                var writes = ProposeLargeAsync(node, 100 * LargeWritesThatFit, CancellationToken.None);
+                await Task.Delay(TimeSpan.FromSeconds(seconds), _world);
+
+                Assert.Equal(expected, (await ProposeAsync(node, LargeBytes)).Status);
+                Assert.All(await writes, static it => Assert.True(it.IsApplied));
+            },
+            syncSeconds: 0.3
         );
 
     [Fact]
@@ -113,7 +130,7 @@ public sealed class LogMemoryTests
                 .Select(_ => node.ProposeAsync(new byte[LargeBytes], LogEntryType.Command, cancellationToken).AsTask())
         );
 
-    private void RunWithSlowDisk(Func<RaftNode, CancellationTokenSource, Task> test)
+    private void RunWithSlowDisk(Func<RaftNode, CancellationTokenSource, Task> test, double syncSeconds = 10)
     {
         var disk = new SimDisk(new Random(1), _world);
         var self = new RaftServer(new ServerId("one"), "127.0.0.1:8300", Suffrage.Voter);
@@ -140,7 +157,7 @@ public sealed class LogMemoryTests
                 await node.StartAsync(CancellationToken.None);
                 var running = node.BootstrapAndRunAsync(stop.Token);
                 Assert.True((await node.LeadershipChanges.ReadAsync(CancellationToken.None)).IsLeader);
-                disk.SyncTakes = TimeSpan.FromSeconds(10);
+                disk.SyncTakes = TimeSpan.FromSeconds(syncSeconds);
                 await test(node, stop);
                 stop.Cancel();
                 await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
