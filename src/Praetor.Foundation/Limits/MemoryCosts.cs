@@ -44,12 +44,11 @@ public static class MemoryCosts
     /// <summary>What a proxy's xDS stream needs in addition to its request, without any upstream.</summary>
     public const int Proxy = 48 * 1024;
 
-    /// <summary>What a proxy's xDS stream remembers of each of its clusters.</summary>
-    public const int ProxyUpstream = 512;
+    /// <summary>What each proxy needs for each of its clusters, in its xDS stream and in its own listener.</summary>
+    public const int ProxyUpstream = 1536;
 
     /// <summary>
-    /// A rendered cluster with its endpoints, its routes and its queries, which the proxies of one service share. This
-    /// figure has hardly any margin, because closing a stream allocates nothing for each cluster.
+    /// A rendered cluster with its endpoints, its routes and its queries, which the proxies of one service share.
     /// </summary>
-    public const int RenderedUpstream = 5632;
+    public const int RenderedUpstream = 5 * 1024;
 }

@@ -22,10 +22,10 @@ public sealed class StreamMemoryTests
         using (var memory = new StreamMemory(queue.GetClient("", address: null)))
         {
             memory.Expect(upstreams: 2000);
-            memory.Resize(Render(80));
+            memory.Resize(Render(64));
             memory.Expect(upstreams: 200);
             Assert.Equal(
-                MemoryCosts.Proxy + (80 * (MemoryCosts.ProxyUpstream + MemoryCosts.RenderedUpstream)),
+                MemoryCosts.Proxy + (64 * (MemoryCosts.ProxyUpstream + MemoryCosts.RenderedUpstream)),
                 queue.Memory.Leased
             );
 
