@@ -11,7 +11,7 @@ rewrite_api() {
   local list=packages/$1/PublicAPI.Unshipped.txt old log
   old=$(cat "$list")
   echo '#nullable enable' >"$list"
-  if ! log=$(DOTNET_CLI_UI_LANGUAGE=en dotnet build "packages/$1" -f net10.0 -tl:off -v quiet -clp:NoSummary \
+  if ! log=$(DOTNET_CLI_UI_LANGUAGE=en dotnet build "packages/$1" -f net11.0 -tl:off -v quiet -clp:NoSummary \
     -p:RunAnalyzers=true -p:TreatWarningsAsErrors=false); then
     echo "$old" >"$list"
     grep -v RS0016 <<<"$log" >&2

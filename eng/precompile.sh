@@ -8,8 +8,8 @@ cd "$(dirname "$0")/.."
 out=${1:?usage: eng/precompile.sh OUTDIR}
 built=artifacts/bin/Praetor/debug
 
-# framework NAME: the directory of the newest installed version of a shared framework of .NET 10.
-framework() { dotnet --list-runtimes | sed -nE "s|^$1 (10\.[^ ]+) \[(.*)\]$|\2/\1|p" | tail -n 1; }
+# framework NAME: the directory of the newest installed version of a shared framework of .NET 11.
+framework() { dotnet --list-runtimes | sed -nE "s|^$1 (11\.[^ ]+) \[(.*)\]$|\2/\1|p" | tail -n 1; }
 core=$(framework Microsoft.NETCore.App)
 
 # The SDK runs this compiler only as a part of `dotnet publish`, which would build every project again for one platform.

@@ -119,9 +119,9 @@ step_sign() {
 # Prints the executable's lock file without our projects and the build tools, which are its only direct packages, and
 # with the .NET runtime, which has the version of the compiler.
 list_nuget_packages() {
-  jq '.dependencies["net10.0"] as $all
+  jq '.dependencies["net11.0"] as $all
     | {type: "Direct", resolved: $all["Microsoft.DotNet.ILCompiler"].resolved} as $runtime
-    | .dependencies = {"net10.0": (($all | with_entries(select(.value.type | endswith("Transitive")))) + {
+    | .dependencies = {"net11.0": (($all | with_entries(select(.value.type | endswith("Transitive")))) + {
         "Microsoft.NETCore.App.Runtime.linux-x64": $runtime,
         "Microsoft.AspNetCore.App.Runtime.linux-x64": $runtime
       })}' eng/locks/Praetor.aot.json
