@@ -28,7 +28,7 @@ export async function inspect(archive: Blob): Promise<Contents> {
     .pipeThrough(createTarDecoder())
     .getReader();
   const contents: Contents = { datacenter: '', index: 0, counts: {} };
-  for (const missing = new Set(['meta.json', 'state.bin']); missing.size > 0; ) {
+  for (const missing = new Set(['meta.json', 'state.bin']); missing.size > 0;) {
     const { value: file } = await files.read();
     if (!file) throw new Error(`The archive has no ${[...missing].join(' and no ')}.`);
     if (!missing.delete(file.header.name)) await file.body.cancel();

@@ -15,7 +15,7 @@ export function treeRows(keys: readonly string[], open: ReadonlySet<string>, roo
   const rows: Row[] = [];
   function add(folder: string, start: number, end: number, depth: number) {
     const leaves: Row[] = [];
-    for (let position = start; position < end; ) {
+    for (let position = start; position < end;) {
       const key = keys[position] ?? '';
       const slash = key.indexOf('/', folder.length);
       if (slash < 0) {
