@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Praetor.Model;
 using Praetor.Model.Recovery;
@@ -24,6 +25,23 @@ public sealed partial class RestoreRulesTests
                 .Except(otherTexts)
                 .Order(StringComparer.Ordinal),
             RestoreRules.Table.Select(static it => it.Key).Order(StringComparer.Ordinal)
+        );
+    }
+
+    /// <summary>Bug: the stored data of 1.0.0 had three of the ten keys, so no test guarded the format of the others.</summary>
+    [Fact]
+    public void Recording_of_the_newest_release_has_each_key()
+    {
+        var releases = ReferencePage.GetPath("../../tests/recordings/releases");
+        var newest = Directory
+            .EnumerateFiles(releases, "machines.json", SearchOption.AllDirectories)
+            .MaxBy(static it => Version.Parse(Directory.GetParent(it)?.Name.Split('-')[0] ?? ""));
+        var recorded = Assert.IsType<JsonArray>(JsonNode.Parse(File.ReadAllText(newest ?? ""))?["metadata_keys"]);
+        string[] keys = [.. recorded.GetValues<string>(), .. File.ReadLines($"{releases}/unreleased.txt")];
+
+        Assert.All(
+            RestoreRules.Table,
+            row => Assert.Contains(keys, it => it.StartsWith(row.Key, StringComparison.Ordinal))
         );
     }
 
