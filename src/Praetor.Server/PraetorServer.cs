@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Consensus.Conversion;
@@ -58,6 +59,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
             _raft,
             _core.Forwarding,
             _core.FollowerReads,
+            _core.LostDisk,
             settings,
             seams.Time,
             _core.Jitter,
@@ -171,6 +173,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         await _raft.StartAsync(cancellationToken);
         _core.UnappliedAcls.Load();
+        _core.LostDisk.Load();
         _features.CreateGauges();
     }
 
@@ -318,6 +321,9 @@ public sealed record ServerSeams
     /// Thread-safe.
     /// </summary>
     public Func<bool> HasSearched { get; init; } = static () => true;
+
+    /// <summary>Returns the addresses that the agent was told to join. Null if the server runs without an agent.</summary>
+    public Func<CancellationToken, Task<IReadOnlyList<IPAddress>>>? ResolveJoinAddresses { get; init; }
 
     /// <summary>The reads that the agent has recorded, or null if the server runs without an agent.</summary>
     public RecentReads? Reads { get; init; }

@@ -14,6 +14,7 @@ using Praetor.Server.Journal;
 using Praetor.Server.Leadership;
 using Praetor.Server.Probing;
 using Praetor.Server.Queries;
+using Praetor.Server.RaftPeers;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
 using Praetor.Server.Verification;
@@ -48,6 +49,7 @@ internal sealed class ServerCore
         Journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
         ChangeStreamHistory = new ChangeStreamHistory(Store, settings.MemoryBytes, Time);
         Raft = CreateRaft(raftOptions);
+        LostDisk = new LostDisk(this, raftOptions.DirectoryPath);
 
         // The path of a request.
         Probe = new SelfProbe(this);
@@ -121,6 +123,8 @@ internal sealed class ServerCore
     public ChangeStreamHistory ChangeStreamHistory { get; }
 
     public RaftNode Raft { get; }
+
+    public LostDisk LostDisk { get; }
 
     public StateQuota Quota { get; }
 

@@ -43,22 +43,20 @@ public sealed class TokenResolver : IDisposable
     private static readonly TimeSpan DisabledTtl = TimeSpan.FromSeconds(30);
 
     private readonly TokenSeams _seams;
-    private readonly BoundedCache<string, Resolved> _resolved;
+    private readonly ILogger _logger;
     private readonly RuleSets _ruleSets;
     private readonly ChildTasks _tasks;
-    private readonly RemoteAcls _remote;
     private readonly TokenWatches _watches;
     private readonly TokenMetrics _metrics;
-    private long _disabledUntil = long.MinValue;
+    private volatile Decisions _decisions;
 
     public TokenResolver(AclSettings settings, TokenSeams seams)
     {
         (Settings, _seams) = (settings, seams);
-        var logger = seams.Loggers.CreateLogger<TokenResolver>();
-        _resolved = new(seams.State is null ? ClientGenerationSize : GenerationSize);
+        _logger = seams.Loggers.CreateLogger<TokenResolver>();
         _ruleSets = new RuleSets(settings.AllowsByDefault);
-        _tasks = new ChildTasks(logger);
-        _remote = new RemoteAcls(settings, seams, _tasks, logger);
+        _tasks = new ChildTasks(_logger);
+        _decisions = CreateDecisions();
         _watches = new TokenWatches(this, _tasks, seams.Time);
         _metrics = new TokenMetrics(seams.Meters, seams.Time);
     }
@@ -107,7 +105,7 @@ public sealed class TokenResolver : IDisposable
             return withoutToken;
         }
 
-        if (_resolved.Find(secret) is { } known)
+        if (_decisions.Resolved.Find(secret) is { } known)
         {
             return ClientId.FromToken(known.Permissions.AccessorId);
         }
@@ -151,6 +149,12 @@ public sealed class TokenResolver : IDisposable
     public TokenWatch Watch(string secret, Permissions permissions) =>
         IsEnabled ? _watches.Add(secret, permissions) : default;
 
+    /// <summary>
+    /// Drops all that servers have said about tokens, because the agent now uses another cluster. A lookup that is
+    /// under way stores its result in the dropped caches.
+    /// </summary>
+    public void ForgetAll() => _decisions = CreateDecisions();
+
     public void Dispose() => _metrics.Dispose();
 
     /// <summary>Performs steps 2 and 3 of the class's remarks. Returns null if the token must be looked up.</summary>
@@ -162,13 +166,19 @@ public sealed class TokenResolver : IDisposable
         }
 
         return
-            _resolved.Find(OrAnonymous(secret)) is { } known
+            _decisions.Resolved.Find(OrAnonymous(secret)) is { } known
             && (_seams.State is null || known.HoldsIn(_seams.State))
             && (known.Found.StaleAt == Timestamps.Never || _seams.Time.GetTimestamp() < known.Found.StaleAt)
             && !IsExpired(known.Found)
             ? known.Permissions
             : null;
     }
+
+    private Decisions CreateDecisions() =>
+        new(
+            new(_seams.State is null ? ClientGenerationSize : GenerationSize),
+            new RemoteAcls(Settings, _seams, _tasks, _logger)
+        );
 
     private Permissions RecoveryPermissions =>
         field ??= new(
@@ -184,7 +194,8 @@ public sealed class TokenResolver : IDisposable
 
     private async ValueTask<RpcResult<Permissions>> LookUpAsync(string secret, CancellationToken cancellationToken)
     {
-        if (_seams.Time.GetTimestamp() < Volatile.Read(ref _disabledUntil))
+        var decisions = _decisions;
+        if (_seams.Time.GetTimestamp() < decisions.DisabledUntil)
         {
             return Permissions.ManageAll;
         }
@@ -196,7 +207,7 @@ public sealed class TokenResolver : IDisposable
 
         using var timed = _metrics.Missed();
         // A token that was resolved before is not new: if it is missing, it was deleted.
-        if (_seams.State is not null && _resolved.Find(secret) is null)
+        if (_seams.State is not null && decisions.Resolved.Find(secret) is null)
         {
             await _seams.State.AwaitTokenAsync(secret, cancellationToken);
         }
@@ -209,19 +220,19 @@ public sealed class TokenResolver : IDisposable
             return new Permissions(Permissions.ManageAll.Rules, "server-management-token");
         }
 
-        var lookup = new TokenLookup(secret, view, _remote, _seams.Datacenter);
+        var lookup = new TokenLookup(secret, view, decisions.Remote, _seams.Datacenter);
         if ((await lookup.RunAsync(cancellationToken)).TryGet(out var found, out var error) && !IsExpired(found))
         {
-            return view?.IsOutdated(found.Token) == true ? RpcError.NoLeader : Keep(secret, found, version);
+            return view?.IsOutdated(found.Token) == true ? RpcError.NoLeader : Keep(decisions, secret, found, version);
         }
 
-        _resolved.Remove(secret);
-        return Unresolved(error ?? RpcError.TokenNotFound);
+        decisions.Resolved.Remove(secret);
+        return Unresolved(decisions, error ?? RpcError.TokenNotFound);
     }
 
-    private RpcResult<Permissions> Keep(string secret, FoundToken found, (long, ulong)? version)
+    private RpcResult<Permissions> Keep(Decisions decisions, string secret, FoundToken found, (long, ulong)? version)
     {
-        var before = _resolved.Find(secret);
+        var before = decisions.Resolved.Find(secret);
         var merged =
             before is not null && RuleSets.HaveSameTexts(before.Found.Sources, found.Sources)
                 ? before.Permissions.Rules
@@ -237,16 +248,16 @@ public sealed class TokenResolver : IDisposable
             Sources = found.Sources,
             HoldsInAllDatacenters = !found.IsLimited && !Settings.AllowsByDefault,
         };
-        return _resolved.Set(secret, new Resolved(found, permissions, version)).Permissions;
+        return decisions.Resolved.Set(secret, new Resolved(found, permissions, version)).Permissions;
     }
 
-    private RpcResult<Permissions> Unresolved(RpcError error)
+    private RpcResult<Permissions> Unresolved(Decisions decisions, RpcError error)
     {
         // ACLs may be enabled on clients before their servers. A server does not allow everything just because the
         // primary datacenter has ACLs disabled.
         if (error.IsAclDisabled && _seams.State is null)
         {
-            Volatile.Write(ref _disabledUntil, _seams.Time.TimestampAfter(DisabledTtl));
+            decisions.DisabledUntil = _seams.Time.TimestampAfter(DisabledTtl);
             return Permissions.ManageAll;
         }
 
@@ -260,6 +271,17 @@ public sealed class TokenResolver : IDisposable
         found.Token.ExpirationTime is not null && found.Token.IsExpired(_seams.Time.GetUtcNow());
 
     private static string OrAnonymous(string secret) => secret.Length == 0 ? AnonymousToken.Secret : secret;
+
+    /// <summary>All that this resolver has learned from one cluster.</summary>
+    private sealed record Decisions(BoundedCache<string, Resolved> Resolved, RemoteAcls Remote)
+    {
+        /// <summary>The timestamp until which the servers count as having ACLs disabled.</summary>
+        public long DisabledUntil
+        {
+            get => Volatile.Read(ref field);
+            set => Volatile.Write(ref field, value);
+        } = long.MinValue;
+    }
 
     private sealed record Resolved(FoundToken Found, Permissions Permissions, (long Epoch, ulong Index)? Version)
     {

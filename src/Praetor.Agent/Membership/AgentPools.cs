@@ -118,6 +118,9 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
                 .Order(StringComparer.Ordinal),
         ];
 
+    /// <summary>The address in the last request to join a LAN pool, or null.</summary>
+    public string? LastJoinAddress { get; private set; }
+
     /// <summary>Joins the pool of another agent.</summary>
     /// <param name="address">Its address.</param>
     /// <param name="isWan">Whether to join the WAN pool.</param>
@@ -130,6 +133,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
             return "This agent is not in the WAN gossip pool, because it is not a server or because ports.serf_wan is disabled";
         }
 
+        LastJoinAddress = isWan ? LastJoinAddress : address;
         var result = await pool.JoinAsync([address], ignoresOldEvents: true, cancellationToken);
         return result.Joined > 0 ? null : MultiError.Format(result.Errors);
     }

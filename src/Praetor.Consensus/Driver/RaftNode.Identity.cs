@@ -45,4 +45,18 @@ public sealed partial class RaftNode
     /// </summary>
     /// <param name="address">The leader's Raft address. Null withdraws the confirmation.</param>
     public void ConfirmLeader(string? address) => Started(_senders).ConfirmLeader(address);
+
+    /// <summary>Waits until the leader of another cluster contacts this server as one of its Raft peers.</summary>
+    public async ValueTask<RaftServer> WaitForRejectedLeaderAsync(CancellationToken stopping)
+    {
+        var leaders = Started(_senders).RejectedLeaders;
+        while (true)
+        {
+            await leaders.WaitToReadAsync(stopping);
+            if (leaders.TryRead(out var leader))
+            {
+                return leader;
+            }
+        }
+    }
 }

@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Transport;
@@ -28,7 +29,15 @@ internal sealed partial class SenderCheck(
     private readonly Lock _gate = new();
     private readonly HashSet<ServerId> _withoutId = [];
 
+    // Only the newest leader matters, because each leader tries again.
+    private readonly Channel<RaftServer> _rejectedLeaders = Channel.CreateBounded<RaftServer>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
+    );
+
     private volatile string? _confirmedLeader;
+
+    /// <summary>The leaders of other clusters that have contacted this server as one of their Raft peers.</summary>
+    public ChannelReader<RaftServer> RejectedLeaders => _rejectedLeaders.Reader;
 
     /// <summary>The Raft cluster ID for this server's messages, or an empty string.</summary>
     public string ClusterId => identity.Id?.Text ?? "";
@@ -76,6 +85,11 @@ internal sealed partial class SenderCheck(
             if (_rejections.IsDue(out _))
             {
                 LogRejected(logger, sender, address, reason);
+            }
+
+            if (request is AppendEntriesRequest or InstallSnapshotRequest)
+            {
+                _rejectedLeaders.Writer.TryWrite(new(sender, address, Suffrage.Voter));
             }
 
             throw new WrongServerException(reason);

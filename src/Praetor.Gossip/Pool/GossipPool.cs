@@ -173,6 +173,20 @@ public sealed class GossipPool : IAsyncDisposable
         return new JoinResult(joined, errors);
     }
 
+    /// <summary>Returns the IP addresses that a join address names, unless it names this member or cannot be resolved.</summary>
+    public async ValueTask<IEnumerable<IPAddress>> ResolveOthersAsync(string text, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var found = await JoinAddress.ResolveAsync(text, _options.DefaultPort, _seams.Names, cancellationToken);
+            return found.Where(it => it != _options.Member.Address.Plain()).Select(static it => it.Address);
+        }
+        catch (TransportException)
+        {
+            return []; // The join of that address reports the error.
+        }
+    }
+
     /// <summary>Leaves the pool. Completes when the leave message was broadcast, or after a timeout.</summary>
     public async ValueTask LeaveAsync(CancellationToken cancellationToken) =>
         await SubmitAsync<string?>(static done => new PoolInput.Leave(done), cancellationToken);

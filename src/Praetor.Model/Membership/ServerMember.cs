@@ -32,6 +32,9 @@ public sealed record ServerMember
     /// <summary>Whether it is a server of Praetor, not of Consul.</summary>
     public required bool IsPraetor { get; init; }
 
+    /// <summary>Whether its configuration enables ACLs. Consul announces further modes than 1 during an upgrade.</summary>
+    public bool HasAcls { get; init; }
+
     /// <summary>The replicated features that it supports.</summary>
     public FeatureLevel Level { get; init; }
 
@@ -99,6 +102,7 @@ public sealed record ServerMember
             Expect = int.TryParse(Tag("expect"), CultureInfo.InvariantCulture, out var expect) ? expect : 0,
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = MemberVersion.IsPraetor(tags),
+            HasAcls = Tag("acls") is not ("" or "0"),
             Level = MemberVersion.ReadLevel(tags),
             RaftClusterId = MemberVersion.FindRaftClusterId(tags),
             Version = MemberVersion.Parse(tags),

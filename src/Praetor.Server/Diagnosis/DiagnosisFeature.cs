@@ -18,6 +18,7 @@ internal static class DiagnosisFeature
             new ReplicationFindings(core.Metrics, core.Settings, core.Time),
             core.Raft,
             core.Directory,
+            core.LostDisk,
             core.Proposals,
             core.Seams.ValidateRendering,
             core.Settings,

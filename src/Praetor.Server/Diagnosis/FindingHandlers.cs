@@ -16,6 +16,7 @@ using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
 using Praetor.Server.Journal;
 using Praetor.Server.Mesh;
+using Praetor.Server.RaftPeers;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -33,6 +34,7 @@ internal sealed class FindingHandlers(
     ReplicationFindings replication,
     RaftNode raft,
     ServerDirectory servers,
+    LostDisk lostDisk,
     Proposals proposals,
     Func<ConfigEntry, string?> validateRendering,
     ServerSettings settings,
@@ -73,6 +75,7 @@ internal sealed class FindingHandlers(
         var notSigned = isOperator ? isOfCA[true].ToList() : [];
         List<Finding> findings =
         [
+            .. isOperator && lostDisk.Finding is { } lost ? [lost] : Array.Empty<Finding>(),
             .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
             .. CatalogFindings.Examine(catalog, service => starting.Value.Contains(service)),
             .. Worst(RouteFindings.List(ListRoutes(view).Where(it => permissions.CanRead(it)))),

@@ -19,7 +19,8 @@ namespace Praetor.Server.RaftPeers;
 /// </item>
 /// <item>
 /// Ask each server for its Raft peers. If any server has peers, wait until the leader of that cluster adds this server.
-/// A second cluster would accept conflicting writes.
+/// A second cluster would accept conflicting writes. Only the replacement of an only server keeps asking, and goes on
+/// when that server has been gone for 15 seconds.
 /// </item>
 /// <item>Otherwise write the initial configuration. Each server writes the same one independently.</item>
 /// </list>
@@ -42,6 +43,11 @@ internal sealed partial class ClusterBootstrap(
     private const int AttemptsMax = 6;
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(16));
 
+    // Longer than a usual restart of the old server.
+    private static readonly TimeSpan ReplacementDelay = TimeSpan.FromSeconds(15);
+
+    // When a server with a log last responded, or null if none has.
+    private long? _clusterSeenAt;
     private BootstrapStep _last = new BootstrapStep.Wait();
     private int _unchangedRounds;
 
@@ -118,10 +124,18 @@ internal sealed partial class ClusterBootstrap(
     private async ValueTask<bool> TryBootstrapAsync(BootstrapStep.QueryServers send, CancellationToken stopping)
     {
         var responses = await Task.WhenAll(send.Servers.Select(it => RequestAsync(it, stopping).AsTask()));
-        if (Array.Find(responses, static it => it.HasCluster) is { Member: { } member })
+        if (
+            Array.Find(responses, it => it.Peers > 1 || (it.Peers == 1 && settings.BootstrapExpect > 1)) is
+            { Member: { } member }
+        )
         {
             LogClusterExists(logger, member.Name);
             return true;
+        }
+
+        if (WaitsForOnlyServer(responses))
+        {
+            return false;
         }
 
         // A server that did not respond may belong to a cluster. If a server joined or left meanwhile, the servers
@@ -141,6 +155,25 @@ internal sealed partial class ClusterBootstrap(
         return status == ClusterChangeStatus.Done;
     }
 
+    /// <summary>
+    /// A leader adds no second server in bootstrap mode. A deployment that starts the replacement of an only server
+    /// first would therefore leave the datacenter without a leader.
+    /// </summary>
+    private bool WaitsForOnlyServer(PeersResponse[] responses)
+    {
+        if (Array.Find(responses, static it => it.Peers == 1) is { Member: { } member })
+        {
+            if (_clusterSeenAt is null)
+            {
+                LogOnlyServerExists(logger, member.Name);
+            }
+
+            _clusterSeenAt = seams.Time.GetTimestamp();
+        }
+
+        return _clusterSeenAt is { } seenAt && seams.Time.GetElapsedTime(seenAt) < ReplacementDelay;
+    }
+
     /// <summary>Asks a server for its Raft peers, and retries after errors.</summary>
     private async ValueTask<PeersResponse> RequestAsync(GossipServer member, CancellationToken stopping)
     {
@@ -150,13 +183,13 @@ internal sealed partial class ClusterBootstrap(
             var result = await seams.Remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, stopping);
             if (result.TryGet(out var peers, out var error))
             {
-                return new PeersResponse(member, IsKnown: true, HasCluster: peers is { Count: > 0 });
+                return new PeersResponse(member, IsKnown: true, peers?.Count ?? 0);
             }
 
             if (attempt == AttemptsMax || HasLog || !ListServers().Any(it => it.IsAlive && it.Id == member.Id))
             {
                 LogGaveUp(logger, member.Name, error.Text);
-                return new PeersResponse(member, IsKnown: false, HasCluster: false);
+                return new PeersResponse(member, IsKnown: false, Peers: 0);
             }
 
             var pause = Retries.After(attempt);
@@ -170,7 +203,7 @@ internal sealed partial class ClusterBootstrap(
         && query.Configuration.Equals(before.Configuration)
         && query.Servers.Select(static it => it.Id).SequenceEqual(before.Servers.Select(static it => it.Id));
 
-    private sealed record PeersResponse(GossipServer Member, bool IsKnown, bool HasCluster);
+    private sealed record PeersResponse(GossipServer Member, bool IsKnown, int Peers);
 
     [LoggerMessage(EventId = 5401, Level = LogLevel.Information, Message = "Raft data found, disabling bootstrap mode")]
     private static partial void LogHasLog(ILogger logger);
@@ -185,6 +218,14 @@ internal sealed partial class ClusterBootstrap(
             + "To start a new cluster instead, stop that cluster's servers, and restart this server"
     )]
     private static partial void LogClusterExists(ILogger logger, string server);
+
+    [LoggerMessage(
+        EventId = 5409,
+        Level = LogLevel.Information,
+        Message = "Existing Raft peers reported by {Server}, which is the only server of its cluster. Unless that server "
+            + "adds this server, this server starts an empty cluster 15 seconds after that server has stopped"
+    )]
+    private static partial void LogOnlyServerExists(ILogger logger, string server);
 
     [LoggerMessage(
         EventId = 5408,

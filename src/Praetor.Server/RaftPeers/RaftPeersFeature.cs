@@ -31,6 +31,7 @@ internal static class RaftPeersFeature
         core.Loops.Add(("bootstrap", bootstrap.RunAsync));
         var identity = new ClusterIdLoop(core.Raft, core.Directory, core.Seams, core.Logger<ClusterIdLoop>());
         core.Loops.Add(("raft cluster ID", identity.RunAsync));
+        core.Loops.Add(("lost disk", core.LostDisk.RunAsync));
 
         var reconciler = new RaftPeersReconciler(
             core.Raft,

@@ -2,6 +2,7 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Rpc;
+using Praetor.Server.RaftPeers;
 using Praetor.ServerCalls;
 
 namespace Praetor.Server.Requests;
@@ -27,6 +28,7 @@ internal sealed class RequestPath(
     RaftNode raft,
     RequestForwarding forwarding,
     FollowerReads followerReads,
+    LostDisk lostDisk,
     ServerSettings settings,
     TimeProvider time,
     Jitter jitter,
@@ -51,6 +53,11 @@ internal sealed class RequestPath(
         if (request is IServerRequest { Datacenter: var datacenter } && settings.IsOtherDatacenter(datacenter))
         {
             return forwarding.ToDatacenterAsync(datacenter, method, request, cancellationToken);
+        }
+
+        if (!method.IsRead && lostDisk.Rejection is { } rejection)
+        {
+            return ValueTask.FromResult<RpcResult<TReply>>(rejection);
         }
 
         // Most requests complete synchronously, and need no async state machine.

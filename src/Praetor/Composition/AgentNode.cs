@@ -118,7 +118,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // 3. The role. The local agent comes first, so that an invalid service prevents a conversion of Consul's data.
         var report = CreateReport(_pools, certificates);
-        var role = CreateRole(data.Disk, _pools, pools.CreateSearch(_pools), certificates, access, report);
+        var role = CreateRole(data.Disk, _pools, pools, certificates, access, report);
         var links = CreateLinks(role);
         var agent = await StartAgentAsync(AgentSeams(data, role, links, _pools, certificates));
         await StartRoleAsync(role, links, data.Disk, _pools);
@@ -254,20 +254,22 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private IAgentRole CreateRole(
         IDisk disk,
         AgentPools pools,
-        ClusterSearch search,
+        NodePools nodePools,
         AgentCertificates certificates,
         AccessLogs access,
         OwnReport report
     )
     {
         var tls = new ServerPortTls(certificates, _config.Node);
+        var joinTargets = nodePools.CreateJoinTargets(pools);
         _role = _config.Node.Server
             ? new ServerRole(
                 _config,
                 NodeId,
                 disk,
                 pools,
-                search,
+                nodePools.CreateSearch(pools),
+                joinTargets,
                 tls,
                 _ids,
                 access,
@@ -275,7 +277,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
                 _loggers,
                 _telemetry.Metrics
             )
-            : new ClientRole(_config, disk, pools, tls, _loggers, _telemetry.Metrics);
+            : new ClientRole(_config, disk, pools, joinTargets, tls, _loggers, _telemetry.Metrics);
         return _parts.Add(_role, static it => it.EndWaits());
     }
 

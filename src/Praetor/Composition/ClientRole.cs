@@ -29,6 +29,7 @@ internal sealed class ClientRole : IAgentRole
         AgentConfig config,
         IDisk disk,
         AgentPools pools,
+        JoinTargets joinTargets,
         ServerPortTls tls,
         ILoggerFactory loggers,
         IMeterFactory meters
@@ -38,6 +39,12 @@ internal sealed class ClientRole : IAgentRole
         _cluster = new(
             pools.Lan,
             _outgoing.Connections,
+            new ChoiceSettings
+            {
+                EnforcesAcls = config.Acl.Enabled,
+                IsSecondary = config.Node.PrimaryDatacenter != config.Node.Datacenter,
+                ResolveJoinAddresses = joinTargets.ResolveAsync,
+            },
             disk,
             TimeProvider.System,
             loggers.CreateLogger<ClusterChoice>()
@@ -118,7 +125,7 @@ internal sealed class ClientRole : IAgentRole
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
         background.Run(
             "cluster-choice",
-            ending => _cluster.RunAsync(RemoteLink.MembersChanged, () => ClusterChanged?.Invoke(), ending),
+            ending => _cluster.RunAsync(RemoteLink.MembersChanged, Moved, ending),
             stopping
         );
         background.Run("server-choice", RemoteLink.RunAsync, stopping);
@@ -160,6 +167,12 @@ internal sealed class ClientRole : IAgentRole
         await _outgoing.DisposeAsync();
         Tokens.Dispose();
         RemoteLink.Dispose();
+    }
+
+    private void Moved()
+    {
+        Tokens.ForgetAll();
+        ClusterChanged?.Invoke();
     }
 
     /// <summary>

@@ -66,6 +66,9 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
         );
     }
 
+    public JoinTargets CreateJoinTargets(AgentPools pools) =>
+        new(pools, config.Join.RetryJoin, JoinDiscovery.FindAsync, loggers.CreateLogger<JoinTargets>());
+
     /// <summary>Forwards the events of the pools to the role and to the local agent.</summary>
     public void RunEvents(
         AgentPools pools,

@@ -84,6 +84,7 @@ internal sealed class ServerRole : IAgentRole
         IDisk disk,
         AgentPools pools,
         ClusterSearch search,
+        JoinTargets joinTargets,
         ServerPortTls tls,
         IIdSource ids,
         AccessLogs access,
@@ -107,6 +108,7 @@ internal sealed class ServerRole : IAgentRole
                 Tls = tls.Details,
                 MakeReport = report.MakeAsync,
                 HasSearched = () => search.IsFinished,
+                ResolveJoinAddresses = joinTargets.ResolveAsync,
                 CAKey = NodeMachine.ReadCAKey(config),
                 ReadLoad = () => meters.CopyLoad(config.Node),
             }

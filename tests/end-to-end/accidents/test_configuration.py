@@ -59,3 +59,11 @@ def test_server_has_a_wrong_gossip_key(lab, assert_recovery):
     let_mistake_last()
     leader.restart(encrypt=right_key)
     assert_recovery()
+
+
+def test_acls_are_enabled_on_the_client_agent_first(lab, assert_recovery):
+    """The operator enables ACLs with the default policy `allow`, and restarts the client agent before the servers."""
+    lab.go_live_with_three_servers()
+    lab.client_settings = {"acl": {"enabled": True, "default_policy": "allow"}}
+    lab.old_client.restart(**lab.client_settings)
+    assert_recovery()

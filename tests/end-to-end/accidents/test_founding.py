@@ -1,5 +1,7 @@
 """A server's configuration tells it to found a cluster, although a cluster exists."""
 
+from pathlib import Path
+
 import pytest
 
 from accidents.host import list_addresses
@@ -56,3 +58,27 @@ def test_new_servers_copy_bootstrap_expect_one(lab, assert_recovery):
     for server in *added, first:
         server.restart(bootstrap_expect=3, retry_join=list_addresses(1, 2, 3))
     assert_recovery()
+
+
+@pytest.mark.parametrize("is_client_empty", [False, True])
+def test_bootstrap_server_boots_first_without_its_volume(lab, assert_recovery, is_client_empty):
+    """After a power cut, the server with `bootstrap = true` starts an empty cluster before the other servers boot."""
+    first, *others = lab.go_live_with_bootstrap_server()
+    client = lab.old_client
+    for host in lab.list_production_hosts():
+        host.kill()
+    first.wipe_disk()
+    if is_client_empty:
+        client.delete(*(it.name for it in Path(client.data_dir).iterdir() if it.name != "node-id"))
+    first.start()
+    client.start()
+    lab.application.wait_for_write(client if is_client_empty else first)
+    for server in others:
+        server.start()
+
+    wait_until(lambda: "empty disk" in first.put("/v1/kv/new").text, "the empty server rejects writes")
+    assert "empty disk" in first.run_cli("status").out, "status names the cause"
+    wait_until(lambda: client.read("/v1/kv/app/old/0"), "the client agent uses the cluster with the data")
+    first.restart()
+    lab.application.accept_loss()
+    assert_recovery(may_fail=[Outcome.CLUSTER])

@@ -5,9 +5,9 @@ import uuid
 import pytest
 
 from accidents.host import list_addresses
-from accidents.lab import MISTAKE_SECONDS, OTHER_SERVER, let_mistake_last
+from accidents.lab import MISTAKE_SECONDS, OTHER_SERVER, let_mistake_last, wait_for_election
 from harness.clusters import try_write
-from harness.waiting import wait_until
+from harness.waiting import happens_within, wait_until
 
 pytestmark = pytest.mark.full(reason="each accident takes about a minute")
 
@@ -80,3 +80,65 @@ def test_primary_datacenter_is_rebuilt(lab, assert_recovery):
     lab.application.accept_loss()
     assert_recovery()
     wait_until(is_federated, "the datacenters are federated again")
+
+
+def test_only_server_is_replaced_start_first(lab, assert_recovery):
+    """A deployment starts the replacement before it stops the old server. The operator restores a backup."""
+    old = lab.add_server(1, [1, 2], bootstrap_expect=1).start(wait=True)
+    lab.go_live()
+    backup = old.save_snapshot()
+    new = lab.add_server(2, [1, 2], bootstrap_expect=1).start()
+    wait_until(lambda: "the only server" in new.read_log(), "the replacement finds the old server")
+    old.stop()
+    new.restore_snapshot(backup)
+    lab.application.accept_loss()
+    assert_recovery()
+
+
+def test_old_server_returns_after_its_replacement_has_bootstrapped(lab, assert_recovery):
+    """The old server is only down for a while, so the client agent must return from the empty replacement."""
+    old = lab.add_server(1, [1, 2], bootstrap_expect=1).start(wait=True)
+    lab.go_live()
+    new = lab.add_server(2, [1, 2], is_production=False, bootstrap_expect=1).start()
+    wait_until(lambda: "the only server" in new.read_log(), "the replacement finds the old server")
+    old.stop()
+    wait_until(lambda: lab.old_client.read_leader() == f"{new.address}:8300", "the client agent uses the replacement")
+    old.start()
+    wait_until(lambda: lab.old_client.read_leader() == f"{old.address}:8300", "the client agent returns")
+    lab.application.accept_loss()
+    assert_recovery()
+
+
+def test_replacement_is_down_for_a_minute_beside_the_old_server(lab, assert_recovery):
+    """A lost server returns beside its restored replacement, which is then down. Nobody notices the old server."""
+    old = lab.go_live_with_one_server()
+    backup = old.save_snapshot()
+    old.kill()
+    old.is_production = False
+    new = lab.add_server(4, bootstrap_expect=1).start(wait=True)
+    new.restore_snapshot(backup)
+    lab.old_client.restart(retry_join=list_addresses(1, 4))
+    wait_until(lambda: try_write(lab.old_client), "the client agent uses the new server")
+    old.start(wait=True)
+    let_mistake_last()
+    new.stop()
+    let_mistake_last(4 * MISTAKE_SECONDS)
+    new.start()
+    wait_until(lambda: lab.old_client.read_leader() == f"{new.address}:8300", "the client agent returns")
+    lab.application.accept_loss()
+    assert_recovery()
+
+
+def test_old_leader_contacts_a_restored_server_at_the_address_of_its_peer(lab):
+    """The restored server is a copy, so it has not lost its disk, and keeps accepting writes."""
+    first, *others = lab.go_live_with_bootstrap_server()
+    backup = first.save_snapshot()
+    for server in first, *others:
+        server.kill()
+    first.wipe_disk()
+    first.start(wait=True).restore_snapshot(backup)
+    for server in others:
+        server.start()
+    wait_for_election(others[0])
+    assert not happens_within(lambda: "empty disk" in first.read_log(), seconds=10), "the server sees the copy"
+    assert try_write(first), "the restored server accepts writes"

@@ -2,11 +2,11 @@
 
 import pytest
 
-from accidents.application import KEY_PREFIX, OLD_KEYS
-from accidents.lab import OTHER_CLIENT, let_mistake_last, wait_for_election
+from accidents.lab import MISTAKE_SECONDS, OLD_CLIENT, let_mistake_last, wait_for_election
 from accidents.outcomes import SPLIT_BRAIN
+from harness.acl import ROOT, build_acl_config
 from harness.clusters import read_members, try_write
-from harness.waiting import wait_until
+from harness.waiting import happens_within, wait_until
 
 pytestmark = pytest.mark.full(reason="each accident takes about a minute")
 
@@ -52,29 +52,49 @@ def test_blue_green_switch_is_rolled_back(lab, assert_recovery):
     assert_recovery()
 
 
-def test_quorum_is_lost_beside_a_stray_server(lab, assert_recovery):
-    """Two of three servers are down for 45 s, while a stray server with a leader is in the gossip pool.
-
-    The client agents may move to the stray server after 30 s. They must return although that server keeps running.
-    """
-    *lost, survivor = lab.go_live_with_three_servers()
-    clients = [lab.old_client, lab.add_client(OTHER_CLIENT, join=(1, 2, 3)).start(wait=True)]
+def join_stray_server(lab, server):
+    """Starts a forgotten test server, which leads its own cluster in the gossip pool of production."""
     stray = lab.start_other_cluster()
-    assert stray.operate("join", survivor.address), "the gossip pools merge"
-    wait_until(lambda: all(read_members(it).get(stray.node) == 1 for it in clients), "the agents see the stray server")
+    assert stray.operate("join", server.address), "the gossip pools merge"
+    wait_until(lambda: read_members(lab.old_client).get(stray.node) == 1, "the client agent sees the stray server")
+    return stray
 
+
+def test_quorum_is_lost_beside_a_stray_server(lab, assert_recovery):
+    """Two of three servers are down for a minute. The client agent must not send its writes to the stray server."""
+    *lost, survivor = lab.go_live_with_three_servers()
+    stray = join_stray_server(lab, survivor)
     for server in lost:
         server.kill()
-    let_mistake_last(45)
+    let_mistake_last(4 * MISTAKE_SECONDS)
     for server in lost:
         server.start()
     wait_for_election(survivor)
-
-    def list_strayed_clients():
-        return [it for it in clients if not OLD_KEYS <= set(it.read(f"/v1/kv/{KEY_PREFIX}?keys") or [])]
-
-    wait_until(lambda: not list_strayed_clients(), "the client agents return", seconds=60, show=list_strayed_clients)
-    # The writes to the stray server are lost. No agent may use that server from now on.
-    lab.application.accept_loss()
     assert_recovery()
     assert stray.read_leader() == f"{stray.address}:8300", "the stray server still leads its own cluster"
+
+
+def test_only_server_restarts_beside_a_stray_server(lab, assert_recovery):
+    """The production server is down for an upgrade."""
+    server = lab.go_live_with_one_server()
+    join_stray_server(lab, server)
+    server.stop()
+    let_mistake_last()
+    server.start(wait=True)
+    assert_recovery()
+
+
+def test_client_agent_keeps_its_acls_beside_a_stray_server_without_acls(lab):
+    """The only server is down for 45 s. A stray server without ACLs would let the client agent allow everything."""
+    server = lab.add_server(1, bootstrap_expect=1, **build_acl_config()).start()
+    client = lab.add_client(OLD_CLIENT, [1], **build_acl_config()).start()
+    wait_until(lambda: client.try_get("/v1/acl/token/self", headers=ROOT), "the client agent resolves tokens")
+    stray = lab.start_other_cluster()
+    assert stray.operate("join", client.address), "the gossip pools merge"
+    server.kill()
+
+    def is_allowed():
+        return client.put("/v1/agent/service/deregister/web", headers={"X-Consul-Token": "unknown"}).status == 200
+
+    assert not happens_within(is_allowed, seconds=3 * MISTAKE_SECONDS, pause=1), "an unknown token is denied"
+    wait_until(lambda: "cannot safely use" in client.read_log(), "the client agent says why it stays")

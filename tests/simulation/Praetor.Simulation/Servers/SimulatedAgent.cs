@@ -37,6 +37,7 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
         var cluster = new ClusterChoice(
             Member.Pool,
             this,
+            new ChoiceSettings(),
             new MemoryDisk(),
             time,
             Member.Logs.CreateLogger<ClusterChoice>()

@@ -295,6 +295,23 @@ public sealed class TokenResolverTests
             Assert.Equal("a", await ReadableAsync(tokens));
         });
 
+    /// <summary>Bug: after a visit to a server without ACLs, the agent allowed everything for another 30 seconds.</summary>
+    [Fact]
+    public void No_decision_survives_a_move_to_another_cluster() =>
+        Run(async tokens =>
+        {
+            _servers.Error = WellKnownErrors.AclDisabled;
+            Assert.Equal("abc", await ReadableAsync(tokens));
+
+            _servers.Error = null;
+            tokens.ForgetAll();
+            Assert.Equal("a", await ReadableAsync(tokens));
+
+            _servers.Error = "ACL not found";
+            tokens.ForgetAll();
+            Assert.Equal("ACL not found", await ReadableAsync(tokens));
+        });
+
     [Fact]
     public void Recovery_token_needs_no_server_and_reaches_only_its_agent() =>
         Run(async tokens =>

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Membership;
@@ -7,6 +8,7 @@ using Praetor.Foundation.Storage;
 using Praetor.Gossip.Serf;
 using Praetor.Model;
 using Praetor.Model.Membership;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
@@ -18,7 +20,7 @@ using PoolWorld = Praetor.TestKit.Pools.PoolWorld;
 namespace Praetor.Agent.Tests.Servers;
 
 /// <summary>
-/// Goal: a client agent uses only the admitted servers of one cluster, and finds the only cluster that has a leader.
+/// Goal: a client agent uses only the admitted servers of one cluster, and observes and saves what its rules need.
 /// Method: a simulated gossip pool, whose servers have numbers and report the peers that a test gives them.
 /// </summary>
 public sealed class ClusterChoiceTests : IRemoteServers
@@ -35,6 +37,8 @@ public sealed class ClusterChoiceTests : IRemoteServers
     private PoolMember? _client;
     private ClusterChoice? _choice;
     private Func<Task>? _stopChoice;
+    private ChoiceSettings _settings = new();
+    private bool _hasAcls;
     private int _calls;
     private int _moves;
 
@@ -49,7 +53,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
             await StartServerAsync(1, isConsul ? Consul : Own, 1);
             await AssertUsesAsync([1]);
             _calls = 0;
-            await AssertUsesAsync([1]);
+            await AssertUsesAsync([1], seconds: 200);
             Assert.Equal(0, _calls);
 
             await StartServerAsync(2, Other, 2, 3, 4);
@@ -59,48 +63,102 @@ public sealed class ClusterChoiceTests : IRemoteServers
             Assert.Equal(0, _moves);
         });
 
-    /// <summary>Bug: the agent moved only to a newer cluster with an ID, and was otherwise cut off for good.</summary>
+    /// <summary>Bug: the restart of an only server moved the agent to a stray server at once, and for good.</summary>
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Agent_moves_for_good_if_none_of_its_servers_is_alive(bool isOtherConsul) =>
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void Agent_goes_away_30_seconds_after_its_last_server_has_stopped_and_returns(
+        bool isConsul,
+        bool restarts
+    ) =>
         Run(async () =>
         {
-            var own = await StartServerAsync(1, Third, 1);
+            var own = await StartServerAsync(1, Own, 1);
             await AssertUsesAsync([1]);
-            var other = await StartServerAsync(2, isOtherConsul ? Consul : Other);
+            await StartServerAsync(2, isConsul ? Consul : Other, 2);
+            await AssertUsesAsync([1]);
+
             await own.Member.StopAsync();
-            await AssertUsesAsync([]);
-
-            other.Peers = [2];
-            await AssertUsesAsync([2], seconds: 10);
-            Assert.Equal(1, _moves);
-
-            await StartServerAsync(1, Third, 1);
+            await AssertUsesAsync([], seconds: 29);
+            await AssertUsesAsync([2], seconds: 15);
+            await (restarts ? RestartAgentAsync() : Task.CompletedTask);
             await AssertUsesAsync([2]);
+
+            await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1], seconds: 6);
+            Assert.Equal(restarts ? 3 : 2, _moves);
+        });
+
+    [Theory]
+    [InlineData(25, 1)]
+    [InlineData(35, 2)]
+    public void Other_cluster_becomes_the_agents_own_after_an_hour_despite_a_restart(int minutes, int expected) =>
+        Run(async () =>
+        {
+            var own = await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1]);
+            await StartServerAsync(2, Other, 2);
+            await own.Member.StopAsync();
+            await AssertUsesAsync([2], seconds: 30 * 60);
+            await RestartAgentAsync();
+            await AssertUsesAsync([2], seconds: minutes * 60);
+
+            await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([expected]);
         });
 
     /// <summary>Bug: one survivor without a quorum kept all agents from a rebuilt cluster.</summary>
     [Theory]
     [InlineData(false, false)]
     [InlineData(false, true)]
-    [InlineData(true, false)]
-    public void Agent_leaves_a_cluster_without_a_leader_after_30_seconds_and_returns(bool isConsul, bool restarts) =>
+    [InlineData(true, true)]
+    public void Agent_leaves_a_live_server_without_a_leader_only_for_a_copy(bool isConsul, bool isCopy) =>
         Run(async () =>
         {
             var own = await StartServerAsync(1, isConsul ? Consul : Own, 1);
             await AssertUsesAsync([1]);
-            await StartServerAsync(2, Other, 2);
+            own.Peers = [];
+            await RestartAgentAsync();
+            (await StartServerAsync(2, Other, 2)).TrustDomain = isCopy ? own.TrustDomain : "another";
+
+            await AssertUsesAsync([1], seconds: 29);
+            await AssertUsesAsync([isCopy ? 2 : 1], seconds: 15);
+            own.Peers = [1];
+            await AssertUsesAsync([isCopy ? 2 : 1]);
+        });
+
+    [Theory]
+    [InlineData(false, 2)]
+    [InlineData(true, 1)]
+    public void Shared_trust_domain_makes_no_copy_in_a_secondary_datacenter(bool isSecondary, int expected) =>
+        Run(async () =>
+        {
+            _settings = new() { IsSecondary = isSecondary };
+            var own = await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1]);
+            own.Peers = [];
+            (await StartServerAsync(2, Other, 2)).TrustDomain = own.TrustDomain;
+            await AssertUsesAsync([expected]);
+        });
+
+    /// <summary>Bug: the agent followed a server without ACLs, and then allowed every request.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Agent_never_uses_a_server_without_ACLs_after_a_cluster_with_ACLs(bool isConsul) =>
+        Run(async () =>
+        {
+            _hasAcls = true;
+            var own = await StartServerAsync(1, isConsul ? Consul : Own, 1);
+            await AssertUsesAsync([1]);
+            _hasAcls = false;
+            await StartServerAsync(2, isConsul ? Consul : Other, 2);
             await AssertUsesAsync([1]);
 
-            own.Peers = [];
-            await AssertUsesAsync([1], seconds: 29);
-            await AssertUsesAsync([2], seconds: 15);
-
-            await (restarts ? RestartAgentAsync() : Task.CompletedTask);
-            await AssertUsesAsync([2]);
-            own.Peers = [1];
-            await AssertUsesAsync([1], seconds: 6);
+            await own.Member.StopAsync();
+            await RestartAgentAsync();
+            await AssertUsesAsync([], seconds: 120);
         });
 
     [Fact]
@@ -119,33 +177,6 @@ public sealed class ClusterChoiceTests : IRemoteServers
             }
         });
 
-    /// <summary>A recovery with peers.json stops every server.</summary>
-    [Theory]
-    [InlineData(false, 1)]
-    [InlineData(true, 2)]
-    public void Agent_returns_after_its_last_server_has_stopped_unless_that_server_was_forced_to_leave(
-        bool isForced,
-        int expected
-    ) =>
-        Run(async () =>
-        {
-            var own = await StartServerAsync(1, Own, 1);
-            await AssertUsesAsync([1]);
-            await StartServerAsync(2, Other, 2);
-            own.Peers = [];
-            await AssertUsesAsync([2]);
-            await own.Member.StopAsync();
-            await AssertUsesAsync([2]);
-            if (isForced)
-            {
-                await Client.Pool.ForceLeaveAsync(own.Member.Name, prune: false, default);
-                await AssertUsesAsync([2]);
-            }
-
-            await StartServerAsync(1, Own, 1);
-            await AssertUsesAsync([expected]);
-        });
-
     [Fact]
     public void Server_that_responds_is_alive_although_gossip_reports_it_as_failed() =>
         Run(async () =>
@@ -155,7 +186,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
             await StartServerAsync(2, Other, 2);
 
             _world.Network.GetSide = it => it.Equals(own.Member.Address.Address) ? 1 : 0;
-            await AssertUsesAsync([2], seconds: 90);
+            await AssertUsesAsync([], seconds: 90);
             _world.Network.GetSide = static _ => 0;
 
             await AssertUsesAsync([1], seconds: 120);
@@ -191,12 +222,21 @@ public sealed class ClusterChoiceTests : IRemoteServers
 
     /// <summary>Bug: new agents chose the newest cluster, which was a server that had been installed again.</summary>
     [Theory]
-    [InlineData(3, 5, 1)]
-    [InlineData(1, 5, 2)]
-    [InlineData(1, 500, 1)]
-    public void New_agent_chooses_the_most_voters_and_then_the_highest_index(int voters, ulong index, int expected) =>
+    [InlineData(3, 2, 5, 1)]
+    [InlineData(1, 1, 5, 1)]
+    [InlineData(1, 2, 500, 2)]
+    [InlineData(1, 9, 5, 2)]
+    [InlineData(1, 9, 500, 1)]
+    public void New_agent_chooses_by_voters_then_by_its_join_address_then_by_index(
+        int voters,
+        int joined,
+        ulong index,
+        int expected
+    ) =>
         Run(async () =>
         {
+            IReadOnlyList<IPAddress> addresses = [IPAddress.Parse($"10.0.0.{joined}")];
+            _settings = new() { ResolveJoinAddresses = _ => Task.FromResult(addresses) };
             var first = await StartServerAsync(1, Own, 1, 7, 8);
             (first.Voters, first.Index) = (voters, index);
             (await StartServerAsync(2, Other, 2)).Index = 100;
@@ -210,6 +250,30 @@ public sealed class ClusterChoiceTests : IRemoteServers
             StartChoice();
             await AssertUsesAsync([expected], seconds: 1);
         });
+
+    [Theory]
+    [InlineData(8, 2)]
+    [InlineData(11, 1)]
+    public void New_agent_corrects_its_choice_for_ten_minutes(int minutes, int expected) =>
+        Run(async () =>
+        {
+            await StartServerAsync(1, Own, 1);
+            await AssertUsesAsync([1], seconds: minutes * 60);
+            (await StartServerAsync(2, Other, 2, 3, 4)).Voters = 3;
+            await AssertUsesAsync([expected], seconds: 10);
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void File_of_version_1_0_0_names_the_cluster_and_its_peers(bool enforcesAcls)
+    {
+        var id = new string('1', RaftClusterId.Length);
+        var own = Assert.IsType<OwnCluster>(OwnCluster.Parse($"{id}\nid-1\nid-2\n", enforcesAcls));
+
+        Assert.Equal((id, null, enforcesAcls), (own.Cluster.Key, own.Cluster.Origin, own.Cluster.HasAcls));
+        Assert.Equal(["id-1", "id-2"], own.Cluster.Peers);
+    }
 
     [Fact]
     public void Agent_with_a_damaged_file_chooses_as_a_new_agent() =>
@@ -279,15 +343,19 @@ public sealed class ClusterChoiceTests : IRemoteServers
         });
 
     [Fact]
-    [FuzzTarget(typeof(UsedCluster))]
+    [FuzzTarget(typeof(OwnCluster))]
     [FuzzTarget(typeof(RaftClusterId))]
     public void Damaged_file_is_read_or_rejected() =>
         DecoderFuzz.Run<StorageException>(
-            [Encoding.UTF8.GetBytes($"{new string('1', RaftClusterId.Length)}\nid-1\n")],
+            [
+                Encoding.UTF8.GetBytes(
+                    $"{new string('1', RaftClusterId.Length)}\nid-1\nacls=1\norigin=a b\nrival=none\nabsence=5\n"
+                ),
+            ],
             static bytes =>
             {
-                var text = UsedCluster.Parse(Encoding.UTF8.GetString(bytes))?.Format();
-                Assert.Equal(text, UsedCluster.Parse(text ?? "")?.Format());
+                var text = OwnCluster.Parse(Encoding.UTF8.GetString(bytes), false)?.Format();
+                Assert.Equal(text, OwnCluster.Parse(text ?? "", false)?.Format());
             }
         );
 
@@ -322,8 +390,21 @@ public sealed class ClusterChoiceTests : IRemoteServers
             "Status.RaftStats" => new RaftStatsReply
             {
                 ID = called.Announced.Id,
+                RaftClusterID =
+                    called
+                        .Member.Pool.View.Members.Where(it => it.Name == server.Name)
+                        .Select(static it => MemberVersion.FindRaftClusterId(it.Tags))
+                        .Single()
+                        ?.Text
+                    ?? "",
                 Voters = called.Voters,
                 LastIndex = called.Index,
+            },
+            "ConnectCA.Roots" => new IndexedCARoots
+            {
+                TrustDomain = called.TrustDomain,
+                ActiveRootID = "root",
+                Roots = [new() { ID = "root", SigningKeyID = called.Announced.Id }],
             },
             _ => peers,
         };
@@ -350,10 +431,15 @@ public sealed class ClusterChoiceTests : IRemoteServers
             ["port"] = "8300",
             ["id"] = $"id-{number}",
             ["build"] = build,
+            ["acls"] = _hasAcls ? "1" : "0",
         };
         var member = _world.Start(number, options => options with { Member = options.Member with { Tags = tags } });
         var announced = ServerMember.From(member.Name, member.Address.Address, tags)!; // The tags are a server's.
-        var server = _servers[number] = new Server(member, announced) { Peers = peers };
+        var server = _servers[number] = new Server(member, announced)
+        {
+            Peers = peers,
+            TrustDomain = $"{number}.consul",
+        };
         await Client.JoinAsync(member);
         return server;
     }
@@ -375,7 +461,14 @@ public sealed class ClusterChoiceTests : IRemoteServers
 
     private ClusterChoice CreateChoice()
     {
-        var choice = new ClusterChoice(Client.Pool, this, _disk, _world.World, NullLogger<ClusterChoice>.Instance);
+        var choice = new ClusterChoice(
+            Client.Pool,
+            this,
+            _settings,
+            _disk,
+            _world.World,
+            NullLogger<ClusterChoice>.Instance
+        );
         choice.Load();
         return choice;
     }
@@ -419,6 +512,8 @@ public sealed class ClusterChoiceTests : IRemoteServers
     private sealed record Server(PoolMember Member, ServerMember Announced)
     {
         public int[] Peers { get; set; } = [];
+
+        public required string TrustDomain { get; set; }
 
         public bool IsSilent { get; set; }
 

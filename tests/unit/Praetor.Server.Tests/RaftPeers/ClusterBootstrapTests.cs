@@ -112,6 +112,36 @@ public sealed class ClusterBootstrapTests
         Assert.Equal(hasOtherPeers, server.Raft.Configuration.Servers.Count == 0);
     }
 
+    /// <summary>Bug: the replacement gave up for good, so the datacenter had no leader after the old server had stopped.</summary>
+    [Fact]
+    public async Task Replacement_of_an_only_server_bootstraps_15_seconds_after_that_server_has_stopped()
+    {
+        await using var cluster = new ServerCluster();
+        var old = await cluster.StartAsync(new ClusterServerOptions("a", 8401) { IsBootstrap = true });
+        await cluster.UntilAsync("the old server leads", () => old.Raft.IsReadyLeader);
+        var hasSearched = false;
+        var replacement = await cluster.StartAsync(
+            new ClusterServerOptions("b", 8402)
+            {
+                IsBootstrap = true,
+                HasSearched = () => Volatile.Read(ref hasSearched),
+            }
+        );
+        await cluster.UntilAsync("the replacement sees the old server", () => replacement.MemberCount == 2);
+        Volatile.Write(ref hasSearched, true);
+        await cluster.UntilAsync(
+            "the replacement waits",
+            () => cluster.Log.Lines.Any(static it => it.Text.Contains("the only server", StringComparison.Ordinal))
+        );
+
+        var stoppedAt = TimeProvider.System.GetTimestamp();
+        await cluster.KillAsync(old);
+        await cluster.UntilAsync("the replacement leads", () => replacement.Raft.IsReadyLeader);
+
+        // The old server last responded up to one round before it stopped.
+        Assert.True(TimeProvider.System.GetElapsedTime(stoppedAt) > TimeSpan.FromSeconds(10), "it has not waited");
+    }
+
     [Fact]
     public async Task Servers_that_expect_different_numbers_do_not_bootstrap()
     {

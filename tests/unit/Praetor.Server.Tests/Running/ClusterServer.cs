@@ -35,6 +35,11 @@ internal sealed record ClusterServerOptions(string Name, int Port)
 
     public Func<bool> HasSearched { get; init; } = static () => true;
 
+    public Func<IReadOnlyList<IPAddress>> ListJoinAddresses { get; init; } = static () => [];
+
+    /// <summary>Determines the Raft cluster ID that the server creates.</summary>
+    public int Seed { get; init; } = Port;
+
     public IDisk Disk { get; init; } = new MemoryDisk();
 
     public string Address => $"127.0.0.1:{Port}";
@@ -110,8 +115,9 @@ internal sealed class ClusterServer : IAsyncDisposable
                 Disk = options.Disk,
                 Lan = _lan,
                 HasSearched = options.HasSearched,
+                ResolveJoinAddresses = _ => Task.FromResult(options.ListJoinAddresses()),
                 Time = TimeProvider.System,
-                Random = new Random(options.Port),
+                Random = new Random(options.Seed),
                 Ids = new RandomIdSource(),
                 Threads = new DedicatedThreads(),
                 Servers = static () => [],

@@ -71,15 +71,18 @@ internal sealed class ServerCluster : IAsyncDisposable, IRaftDialer, IRemoteServ
     /// <summary>Makes the next call of a method between servers return an error after it was carried out.</summary>
     public void FailOnce(RpcMethod method, RpcError error) => _nextFailure = new Failure(method, error);
 
-    /// <summary>Starts a server and has all others learn of it.</summary>
-    public async Task<ClusterServer> StartAsync(ClusterServerOptions options)
+    /// <summary>Starts a server and has all others learn of it, unless it is not announced.</summary>
+    public async Task<ClusterServer> StartAsync(ClusterServerOptions options, bool isAnnounced = true)
     {
         var server = new ClusterServer(options, this);
         await server.StartAsync();
         lock (_gate)
         {
             _servers[options.Name] = server;
-            _members[options.Name] = ("127.0.0.1", options.Tags);
+            if (isAnnounced)
+            {
+                _members[options.Name] = ("127.0.0.1", options.Tags);
+            }
         }
 
         return server;
