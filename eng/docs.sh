@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the documentation site into artifacts/site. It needs Node.js 20 or later. A broken link or anchor fails the build.
+# Builds the documentation site into artifacts/site. It needs Node.js 26. A broken link or anchor fails the build.
 set -euo pipefail
 cd "$(dirname "$0")/../site"
 if [ package-lock.json -nt node_modules/.package-lock.json ]; then npm ci --loglevel error --no-audit --no-fund; fi

@@ -125,7 +125,7 @@ stage_dotnet() {
   OUTPUT=artifacts/dotnet PRAETOR_BINARY=$PWD/artifacts/programs/consul/bin/consul xunit Tests -trait- Needs=Consul1.9
 }
 
-# The samples, which are built from the packed packages: for .NET 10, for .NET 8, and with NativeAOT.
+# The samples, which are built from the packed packages: for .NET 11, for .NET 8, and with NativeAOT.
 stage_samples() {
   eng/setup.sh native
   use_own_network

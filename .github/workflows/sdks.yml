@@ -1,4 +1,4 @@
-# Runs the README's two commands, `dotnet build` and `dotnet test` with the oldest and the newest .NET 10 SDK.
+# Runs the README's two commands, `dotnet build` and `dotnet test` with the oldest and the newest .NET 11 SDK.
 name: SDKs
 on:
   pull_request:
@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        sdk: [10.0.100, 10.0.x]
+        sdk: [11.0.100, 11.0.x]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

@@ -1,6 +1,6 @@
 # docker build -f deploy/container/Dockerfile -t praetor .
 # eng/image.sh builds the image of a release from this file too, and replaces the first stage with an existing executable.
-FROM mcr.microsoft.com/dotnet/sdk:10.0-noble AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 RUN apt-get update \
  && apt-get install -y --no-install-recommends gcc zlib1g-dev \
  && rm -rf /var/lib/apt/lists/*

@@ -5,8 +5,8 @@ namespace Praetor.Model.Recovery;
 
 /// <summary>
 /// Encrypts one message to a public key with Hybrid Public Key Encryption (RFC 9180, section 6.1). It has only the base
-/// mode, with DHKEM(X25519, HKDF-SHA256), HKDF-SHA256 and AES-128-GCM. Neither .NET 10 nor Bouncy Castle for C# has
-/// HPKE, so this class combines their primitives.
+/// mode, with DHKEM(X25519, HKDF-SHA256), HKDF-SHA256 and AES-128-GCM. Bouncy Castle for C# has no HPKE, and
+/// that of .NET 11 is experimental, so this class combines their primitives.
 /// </summary>
 internal static class Hpke
 {

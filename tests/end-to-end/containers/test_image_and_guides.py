@@ -18,7 +18,7 @@ def test_image_compose_files_and_guide_work():
     write_file("eng/publish.sh", '#!/bin/sh\ninstall -D praetor "$1/praetor"\n')
     run_shell(
         f"""docker import -c 'ENV PATH=/usr/local/bin:/usr/bin:/usr/sbin' - base <{os.environ["PRAETOR_BASE"]}
-           printf 'FROM base\\nRUN ln -s /bin/true /usr/local/bin/apt-get' | docker build -t debian:13-slim -t mcr.microsoft.com/dotnet/sdk:10.0-noble -
+           printf 'FROM base\\nRUN ln -s /bin/true /usr/local/bin/apt-get' | docker build -t debian:13-slim -t mcr.microsoft.com/dotnet/sdk:11.0 -
            chmod +x eng/publish.sh; cp {get_binary()} praetor; cp -r {REPOSITORY}/deploy {REPOSITORY}/LICENSE .
            docker build -f deploy/container/Dockerfile -t praetor ."""
     )

@@ -8,11 +8,11 @@ namespace Praetor.Conventions.Tests;
 public sealed class SdkVersions
 {
     [Fact]
-    public void Global_json_accepts_every_SDK_of_version_10()
+    public void Global_json_accepts_every_SDK_of_version_11()
     {
         var sdk = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, "global.json")))?["sdk"];
 
-        Assert.Equal("10.0.100", (string?)sdk?["version"]);
+        Assert.Equal("11.0.100", (string?)sdk?["version"]);
         Assert.Equal("latestFeature", (string?)sdk?["rollForward"]);
     }
 
@@ -34,6 +34,6 @@ public sealed class SdkVersions
             .Descendants("PackageVersion")
             .Single(package => package.Attribute("Include")?.Value == "Microsoft.CodeAnalysis.CSharp");
 
-        Assert.InRange(Version.Parse(compiler.Attributes("Version").Single().Value), new(), new(5, 0, 0));
+        Assert.InRange(Version.Parse(compiler.Attributes("Version").Single().Value), new(), new(5, 12, 0));
     }
 }
