@@ -58,7 +58,9 @@ def includes(actual, recorded):
 
 
 def list_warnings(*machines):
-    return [line for it in machines for line in it.read_log().splitlines() if STORED_DATA_WARNING.search(line)]
+    """Leaves out the reads from a server, which fail until the client agent has joined."""
+    lines = (line for it in machines for line in it.read_log().splitlines())
+    return [it for it in lines if STORED_DATA_WARNING.search(it) and "Cannot read the central" not in it]
 
 
 def list_file_kinds(*directories):
