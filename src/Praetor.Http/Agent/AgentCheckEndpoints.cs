@@ -27,20 +27,27 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
             {
                 Admission = Admission.LocalRegistration,
             },
-            new Route("/v1/agent/check/deregister/", ["PUT"], DeregisterAsync),
+            new Route("/v1/agent/check/deregister/", ["PUT"], DeregisterAsync) { IsExactName = agent.HasCheck },
             new Route("/v1/agent/check/pass/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Passing))
             {
                 Admission = Admission.Exempt,
+                IsExactName = agent.HasCheck,
             },
             new Route("/v1/agent/check/warn/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Warning))
             {
                 Admission = Admission.Exempt,
+                IsExactName = agent.HasCheck,
             },
             new Route("/v1/agent/check/fail/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Critical))
             {
                 Admission = Admission.Exempt,
+                IsExactName = agent.HasCheck,
             },
-            new Route("/v1/agent/check/update/", ["PUT"], UpdateAsync) { Admission = Admission.Exempt },
+            new Route("/v1/agent/check/update/", ["PUT"], UpdateAsync)
+            {
+                Admission = Admission.Exempt,
+                IsExactName = agent.HasCheck,
+            },
         ];
 
     private async ValueTask ListAsync(ApiExchange exchange)

@@ -22,7 +22,10 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/health/service/id/", ["GET"], exchange => ReadAsync(exchange, ByIdAsync)),
+            new Route("/v1/agent/health/service/id/", ["GET"], exchange => ReadAsync(exchange, ByIdAsync))
+            {
+                IsExactName = agent.HasService,
+            },
             new Route("/v1/agent/health/service/name/", ["GET"], exchange => ReadAsync(exchange, ByNameAsync)),
         ];
 

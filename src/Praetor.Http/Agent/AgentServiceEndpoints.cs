@@ -31,7 +31,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     public IEnumerable<Route> Routes =>
         [
             new Route("/v1/agent/services", ["GET"], ListAsync),
-            new Route("/v1/agent/service/", ["GET"], ReadAsync),
+            new Route("/v1/agent/service/", ["GET"], ReadAsync) { IsExactName = agent.HasService },
             new Route(
                 "/v1/agent/service/register",
                 ["PUT"],
@@ -40,8 +40,14 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             {
                 Admission = Admission.LocalRegistration,
             },
-            new Route("/v1/agent/service/deregister/", ["PUT"], IntendedAgent.Only(agent, DeregisterAsync)),
-            new Route("/v1/agent/service/maintenance/", ["PUT"], IntendedAgent.Only(agent, MaintenanceAsync)),
+            new Route("/v1/agent/service/deregister/", ["PUT"], IntendedAgent.Only(agent, DeregisterAsync))
+            {
+                IsExactName = agent.HasService,
+            },
+            new Route("/v1/agent/service/maintenance/", ["PUT"], IntendedAgent.Only(agent, MaintenanceAsync))
+            {
+                IsExactName = agent.HasService,
+            },
         ];
 
     private async ValueTask ListAsync(ApiExchange exchange)

@@ -35,7 +35,11 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
                 "/v1/config/",
                 ["GET", "DELETE"],
                 exchange => HttpMethods.IsGet(exchange.Method) ? ReadAsync(exchange) : DeleteAsync(exchange)
-            ),
+            )
+            {
+                // A slash before the name is a client's mistake in joining the path.
+                IsExactName = static rest => rest.Split('/', 2) is [not ("" or "." or ".."), [not '/', ..]],
+            },
         ];
 
     private ValueTask ReadAsync(ApiExchange exchange)

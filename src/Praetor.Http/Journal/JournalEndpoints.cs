@@ -19,7 +19,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
     public IEnumerable<Route> Routes =>
         [
             new Route("/v1/praetor/journal", ["GET"], ListAsync) { ConsulPaths = ListConsulPaths },
-            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync) { ConsulPaths = static _ => ["/v1/kv/"] },
+            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync) { ConsulPaths = static _ => ["/v1/kv/"], IsExactName = static key => !key.StartsWith('/') },
             new Route(
                 "/v1/praetor/journal/prefixes",
                 ["GET", "PUT"],

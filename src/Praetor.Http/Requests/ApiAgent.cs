@@ -40,6 +40,12 @@ public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessV
     /// <summary>Whether the agent is a server.</summary>
     public bool IsServer => Agent.Config.Node.Server;
 
+    /// <summary>Whether a service with exactly this ID is registered at the agent.</summary>
+    internal bool HasService(string id) => Agent.Local.View.Service(id) is not null;
+
+    /// <summary>Whether a check with exactly this ID is registered at the agent.</summary>
+    internal bool HasCheck(string id) => Agent.Local.View.Check(id) is not null;
+
     /// <summary>How the addresses change in the response to a request, which may name another datacenter.</summary>
     internal AddressTranslation ChooseTranslation(ApiExchange exchange) =>
         ChooseTranslation(ReadOptions.GetDatacenter(exchange.Query, Datacenter));

@@ -44,6 +44,13 @@ internal sealed partial record Route(string Pattern, IReadOnlyList<string> Metho
     /// </summary>
     public Func<QueryParameters, IEnumerable<string>>? ConsulPaths { get; init; }
 
+    /// <summary>
+    /// Whether the path after the pattern is a name that must be taken exactly as it is. The request then reaches the
+    /// handler even if the name contains <c>//</c>, a dot segment or an unprintable character. A request body can
+    /// create such a name, and the object could otherwise never be addressed again.
+    /// </summary>
+    public Func<string, bool>? IsExactName { get; init; }
+
     public bool Takes(string method)
     {
         if (TakesAll)

@@ -51,7 +51,8 @@ internal static class AccessRules
             )
         );
 
-    private static bool Reads(string method) =>
+    /// <summary>Whether requests with this HTTP method change nothing.</summary>
+    public static bool Reads(string method) =>
         HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsOptions(method);
 
     private static bool IsWriter(ApiExchange exchange, ApiSettings settings)

@@ -186,21 +186,19 @@ internal sealed partial class ApiApplication(
             );
         }
 
-        if (settings.RejectUnprintablePaths && !target.IsPrintable())
-        {
-            return exchange.RespondAsync(StatusCodes.Status400BadRequest);
-        }
-
         var path = target.Path.Span;
-        if (!PathCleaning.IsClean(path))
+        var route = routes.Find(path, out var addSlash);
+        var isUnprintable = settings.RejectUnprintablePaths && !target.IsPrintable();
+        if ((isUnprintable || !PathCleaning.IsClean(path)) && !HasExactName(route, target))
         {
-            return exchange.RedirectAsync(PathCleaning.Escape(PathCleaning.Clean(path).Span));
+            return isUnprintable
+                ? exchange.RespondAsync(StatusCodes.Status400BadRequest)
+                : RedirectReadAsync(exchange, PathCleaning.Escape(PathCleaning.Clean(path).Span));
         }
 
-        var route = routes.Find(path, out var addSlash);
         if (addSlash || (route is null && settings.WebUi?.LacksSlash(target.Path.ToString()) == true))
         {
-            return exchange.RedirectAsync(PathCleaning.Escape(path) + "/");
+            return RedirectReadAsync(exchange, PathCleaning.Escape(path) + "/");
         }
 
         if (route is { IsForDebuggers: true })
@@ -215,6 +213,32 @@ internal sealed partial class ApiApplication(
         }
 
         return route is null ? RespondWithoutRouteAsync(exchange) : RespondAsync(exchange, route);
+    }
+
+    private static bool HasExactName(Route? route, RequestTarget target) =>
+        route is { IsExactName: { } isExact }
+        && target.Path.Length > route.Pattern.Length
+        && isExact(target.Path.Slice(route.Pattern.Length).ToString());
+
+    /// <summary>
+    /// Redirects a read, and rejects a write. After status 301, Python's clients repeat a write without its body, and
+    /// Go's client reads instead and reports a success. Status 307 would repeat a recursive deletion of <c>app//</c> at
+    /// <c>app/</c>.
+    /// </summary>
+    private static ValueTask RedirectReadAsync(ApiExchange exchange, string escapedPath)
+    {
+        if (AccessRules.Reads(exchange.Method))
+        {
+            return exchange.RedirectAsync(escapedPath);
+        }
+
+        exchange.Headers[ErrorCodes.Header] = RpcErrorCode.Invalid.Name;
+        return exchange.RespondWithTextAsync(
+            StatusCodes.Status400BadRequest,
+            $"Invalid URL path: a write to {PathCleaning.Escape(exchange.Target.Path.Span)} is not redirected, and nothing "
+                + $"was changed. If you mean {escapedPath}, send the request to that path. For a KV key that contains "
+                + "\"//\" or the segment \".\" or \"..\", use /v1/txn"
+        );
     }
 
     private ValueTask RespondAsync(ApiExchange exchange, Route route)
