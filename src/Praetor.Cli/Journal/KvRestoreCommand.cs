@@ -77,7 +77,8 @@ internal sealed class KvRestoreCommand : ApiCommand
 
         // Without -before, the check-and-set ensures that the journal's latest change is also the key's latest change.
         var present =
-            _before.Value > 0 ? (await client.Kv.GetAsync(key, Reading, cancellationToken)).Value?.ModifyIndex ?? 0
+            _before.Value > 0
+                ? (await client.Kv.Exact.GetAsync(key, Reading, cancellationToken)).Value?.ModifyIndex ?? 0
             : change.After is null ? 0
             : change.Index;
         var entry = new DirEntry
@@ -87,7 +88,7 @@ internal sealed class KvRestoreCommand : ApiCommand
             Flags = former.Flags,
             ModifyIndex = present,
         };
-        return await client.Kv.CompareAndSetAsync(entry, cancellationToken)
+        return await client.Kv.Exact.CompareAndSetAsync(entry, cancellationToken)
             ? KvText.Succeed(context, $"Restored {key} as it was before index {change.Index}")
             : Fail(context, $"Error! Did not restore {key}: another client changed the key at the same time");
     }

@@ -52,7 +52,7 @@ internal sealed class KvDeleteCommand : ApiCommand
                 $"Error! Did not delete prefix {key}",
                 async client =>
                 {
-                    await client.Kv.DeleteTreeAsync(key, cancellationToken);
+                    await client.Kv.Exact.DeleteTreeAsync(key, cancellationToken);
                     return KvText.Succeed(context, $"Deleted keys with prefix: {key}");
                 }
             )
@@ -79,7 +79,7 @@ internal sealed class KvDeleteCommand : ApiCommand
             return "Error! Missing KEY argument";
         }
 
-        // The client removes a second slash. A script writes this prefix when the variable in "/$name/" is empty.
+        // Consul's command deletes all keys. A script writes this prefix when the variable in "/$name/" is empty.
         if (key == "/" && _recurse.Value)
         {
             return "Error! The prefix // would delete all keys. To delete all keys, pass the prefix /";
@@ -112,11 +112,11 @@ internal sealed class KvDeleteCommand : ApiCommand
     {
         if (!_cas.Value)
         {
-            await client.Kv.DeleteAsync(key, cancellationToken);
+            await client.Kv.Exact.DeleteAsync(key, cancellationToken);
             return KvText.Succeed(context, $"Deleted key: {key}");
         }
 
-        return await client.Kv.CompareAndDeleteAsync(key, _modifyIndex.Value, cancellationToken)
+        return await client.Kv.Exact.CompareAndDeleteAsync(key, _modifyIndex.Value, cancellationToken)
             ? KvText.Succeed(context, $"Deleted key: {key}")
             : Fail(context, $"Error! Did not delete key {key}: CAS failed");
     }

@@ -33,7 +33,7 @@ internal sealed class KvExportCommand()
             "Error querying Consul agent",
             async client =>
             {
-                var entries = await client.Kv.ListAsync(prefix, Reading, cancellationToken);
+                var entries = await client.Kv.Exact.ListAsync(prefix, Reading, cancellationToken);
                 context.Output.Write(ExportedEntry.Write(entries.Value));
                 context.Output.Write("\n");
                 return ExitCodes.Success;

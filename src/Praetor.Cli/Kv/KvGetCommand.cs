@@ -2,6 +2,7 @@ using Praetor.Cli.Running;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Flags;
 using Praetor.RestClient;
+using Praetor.RestClient.Kv;
 
 namespace Praetor.Cli.Kv;
 
@@ -82,7 +83,7 @@ internal sealed class KvGetCommand : ApiCommand
     )
     {
         var separator = _recurse.Value ? "" : _separator.Value;
-        var keys = await client.Kv.KeysAsync(prefix, separator, Reading, cancellationToken);
+        var keys = await client.Kv.Exact.KeysAsync(prefix, separator, Reading, cancellationToken);
         foreach (var key in keys.Value)
         {
             context.Output.WriteLine(key);
@@ -98,7 +99,7 @@ internal sealed class KvGetCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var entries = (await client.Kv.ListAsync(prefix, Reading, cancellationToken)).Value;
+        var entries = (await client.Kv.Exact.ListAsync(prefix, Reading, cancellationToken)).Value;
         for (var i = 0; i < entries.Count; i++)
         {
             context.Output.Write(i > 0 && _detailed.Value ? "\n" : "");
@@ -129,9 +130,14 @@ internal sealed class KvGetCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        if ((await client.Kv.GetAsync(key, Reading, cancellationToken)).Value is not { } entry)
+        if ((await client.Kv.Exact.GetAsync(key, Reading, cancellationToken)).Value is not { } entry)
         {
             return Fail(context, $"Error! No key exists at: {key}");
+        }
+
+        if (KvApi.NeedsTransaction(key) && entry.Key != key)
+        {
+            context.Error.WriteLine($"Warning: The key {key} was not found. This is the value of {entry.Key}.");
         }
 
         if (_detailed.Value)

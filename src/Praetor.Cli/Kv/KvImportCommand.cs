@@ -7,6 +7,7 @@ using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
 using Praetor.RestClient;
+using Praetor.RestClient.Kv;
 
 namespace Praetor.Cli.Kv;
 
@@ -19,6 +20,7 @@ internal sealed class KvImportCommand : ApiCommand
 
     private readonly GoFlag<string> _prefix;
     private int _imported;
+    private bool _keepsSlashes;
 
     public KvImportCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
@@ -50,6 +52,15 @@ internal sealed class KvImportCommand : ApiCommand
                 arguments.Count == 0
                     ? "Error! Missing DATA argument"
                     : $"Error! Too many arguments (expected 1, got {arguments.Count})"
+            );
+        }
+
+        if (KvApi.NeedsTransaction(Collapse(Encoding.UTF8.GetBytes(KvText.WithoutSlash(_prefix.Value)))))
+        {
+            return Fail(
+                context,
+                "Error! Most clients could not read the keys under this -prefix. Remove its second leading slash, its "
+                    + "segments \".\" and \"..\", and its unprintable characters"
             );
         }
 
@@ -88,6 +99,10 @@ internal sealed class KvImportCommand : ApiCommand
             await client.Kv.RequireTtlSupportAsync(cancellationToken);
         }
 
+        // Otherwise, "a//b" would overwrite "a/b".
+        _keepsSlashes =
+            _prefix.Value.Length > 0
+            && entries.DistinctBy(GetKey).Count() < entries.DistinctBy(static it => it.Key).Count();
         var writing = WriteAsync(context.Output, client, entries, cancellationToken);
         // On a terminal the line for each key shows the progress already.
         if (!context.Output.IsTerminal)
@@ -123,7 +138,7 @@ internal sealed class KvImportCommand : ApiCommand
                 if (!isWritten)
                 {
                     await client
-                        .Kv.PutAsync(Decode(entry), cancellationToken)
+                        .Kv.Exact.PutAsync(Decode(entry), cancellationToken)
                         .OrFailAsync($"Error! Failed writing data for key {GetKey(entry)}");
                 }
 
@@ -142,18 +157,12 @@ internal sealed class KvImportCommand : ApiCommand
         && batch.Sum(it => (long)GetKey(it).Length + it.Value.Length) <= BatchBytesMax
         && batch.All(it => Base64.IsValid(it.Value) && !it.Value.Any(char.IsWhiteSpace) && IsPlain(GetKey(it)));
 
-    /// <summary>
-    /// Whether the key means the same in a URL path and in a transaction. A transaction could store keys that no URL
-    /// can read.
-    /// </summary>
-    private static bool IsPlain(ByteString key) =>
-        key.Length > 0
-        && !key.Span.ContainsAnyExceptInRange((byte)' ', (byte)'~')
-        && $"/{key}" is var path
-        && !path.Contains("//", StringComparison.Ordinal)
-        && !path.Split('/').Any(static segment => segment is "." or "..");
+    /// <summary>Whether JSON carries the key unchanged.</summary>
+    private static bool IsPlain(ByteString key) => key.Length > 0 && Ascii.IsValid(key.Span);
 
-    /// <summary>As in Consul, the prefix is a directory, and repeated slashes collapse.</summary>
+    /// <summary>
+    /// As in Consul, the prefix is a directory, and repeated slashes collapse unless keys would collide.
+    /// </summary>
     private ByteString GetKey(ExportedEntry entry)
     {
         var prefix = KvText.WithoutSlash(_prefix.Value);
@@ -162,9 +171,13 @@ internal sealed class KvImportCommand : ApiCommand
             return entry.Key;
         }
 
-        byte[] joined = [.. Encoding.UTF8.GetBytes(prefix), (byte)'/', .. entry.Key.Span];
-        return ByteString.Adopt([.. joined.Where((it, at) => it != '/' || at == 0 || joined[at - 1] != '/')]);
+        var directory = Collapse(Encoding.UTF8.GetBytes($"{prefix}/"));
+        byte[] joined = [.. directory.Span, .. entry.Key.Span];
+        return _keepsSlashes ? ByteString.Adopt(joined) : Collapse(joined);
     }
+
+    private static ByteString Collapse(byte[] key) =>
+        ByteString.Adopt([.. key.Where((it, at) => it != '/' || at == 0 || key[at - 1] != '/')]);
 
     private DirEntry Decode(ExportedEntry entry)
     {

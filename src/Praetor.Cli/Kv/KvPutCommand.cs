@@ -1,5 +1,6 @@
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
 using Praetor.RestClient.Kv;
@@ -113,7 +114,18 @@ internal sealed class KvPutCommand : ApiCommand
                     await client.Kv.RequireTtlSupportAsync(cancellationToken);
                 }
 
-                return await WriteAsync(context, client.Kv.WithTtl(_ttl.Value), entry, cancellationToken);
+                // A user who writes "/a" means "a", so the client rejects that key as Consul's client does.
+                var isExact = KvApi.NeedsTransaction(entry.Key) && !entry.Key.StartsWith("/"u8);
+                var kv = isExact ? client.Kv.Exact : client.Kv;
+                var exit = await WriteAsync(context, kv.WithTtl(_ttl.Value), entry, cancellationToken);
+                if (isExact && exit == ExitCodes.Success)
+                {
+                    context.Error.WriteLine(
+                        $"Warning: A URL cannot name the key {GoQuote.Quote(entry.Key.Span)}, so templates and most clients cannot read it."
+                    );
+                }
+
+                return exit;
             }
         );
     }

@@ -13,15 +13,26 @@ public sealed class KvApi
 {
     private readonly ApiTransport _transport;
     private readonly string _ttl;
+    private readonly bool _isExact;
 
-    internal KvApi(ApiTransport transport, string ttl = "")
+    internal KvApi(ApiTransport transport, string ttl = "", bool isExact = false)
     {
         _transport = transport;
         _ttl = ttl;
+        _isExact = isExact;
     }
 
+    /// <summary>
+    /// An API that uses a transaction for a key that a URL path cannot name, such as <c>a//b</c>. Its reads of such a
+    /// key never block. They read the cleaned path if no such key exists.
+    /// </summary>
+    public KvApi Exact => new(_transport, _ttl, isExact: true);
+
+    /// <summary>Whether a URL path cannot name the key, so that most clients cannot read it.</summary>
+    public static bool NeedsTransaction(ByteString key) => ExactKeys.NeedsTransaction(key);
+
     /// <summary>Returns an API whose writes of single keys have the TTL, such as <c>30s</c>.</summary>
-    public KvApi WithTtl(string ttl) => new(_transport, ttl);
+    public KvApi WithTtl(string ttl) => new(_transport, ttl, _isExact);
 
     /// <summary>Call this before a write with an expiry, because a Consul agent would store the key for ever.</summary>
     /// <exception cref="ApiException">The agent does not support TTLs.</exception>
@@ -47,6 +58,11 @@ public sealed class KvApi
         CancellationToken cancellationToken
     )
     {
+        if (await ReadExactlyAsync(KvOp.Get, key, options, cancellationToken) is { } exact)
+        {
+            return new ReadResult<DirEntry?>(exact is [var found, ..] ? found : null, 0);
+        }
+
         var response = await _transport.SendAsync(ApiRequest.Get(Path(key), options), cancellationToken);
         return response.Status == HttpStatusCode.NotFound
             ? new ReadResult<DirEntry?>(null, response.Index)
@@ -60,6 +76,11 @@ public sealed class KvApi
         CancellationToken cancellationToken
     )
     {
+        if (await ReadExactlyAsync(KvOp.GetTree, prefix, options, cancellationToken) is { } exact)
+        {
+            return new ReadResult<IReadOnlyList<DirEntry>>(exact, 0);
+        }
+
         var request = ApiRequest.Get(Path(prefix), options).With("recurse", "");
         var response = await _transport.SendAsync(request, cancellationToken);
         return response.Status == HttpStatusCode.NotFound
@@ -76,6 +97,12 @@ public sealed class KvApi
         CancellationToken cancellationToken
     )
     {
+        if (await ReadExactlyAsync(KvOp.GetTree, prefix, options, cancellationToken) is { } exact)
+        {
+            var keys = exact.Select(it => Truncate(it.Key.ToString(), prefix.ToString().Length, separator));
+            return new ReadResult<IReadOnlyList<string>>([.. keys.Distinct()], 0);
+        }
+
         var request = ApiRequest.Get(Path(prefix), options).With("keys", "").WithAny("separator", separator);
         var response = await _transport.SendAsync(request, cancellationToken);
         return response.Status == HttpStatusCode.NotFound
@@ -85,7 +112,7 @@ public sealed class KvApi
 
     /// <summary>Writes a KV entry's value, flags and expiry unconditionally.</summary>
     public async Task PutAsync(DirEntry entry, CancellationToken cancellationToken) =>
-        await WriteAsync(entry, "", "", cancellationToken);
+        await WriteAsync(entry, KvOp.Set, "", "", cancellationToken);
 
     /// <summary>Writes the values and flags of entries in one transaction.</summary>
     /// <returns>
@@ -114,33 +141,72 @@ public sealed class KvApi
     /// </summary>
     /// <returns>Whether the KV entry was written.</returns>
     public Task<bool> CompareAndSetAsync(DirEntry entry, CancellationToken cancellationToken) =>
-        WriteAsync(entry, "cas", entry.ModifyIndex.ToString(CultureInfo.InvariantCulture), cancellationToken);
+        WriteAsync(entry, KvOp.Cas, "cas", entry.ModifyIndex.ToString(CultureInfo.InvariantCulture), cancellationToken);
 
     /// <summary>Locks an entry for its <see cref="DirEntry.Session"/> and writes it.</summary>
     /// <returns>Whether the session holds the lock now.</returns>
     public Task<bool> AcquireAsync(DirEntry entry, CancellationToken cancellationToken) =>
-        WriteAsync(entry with { ExpiresAt = null }, "acquire", entry.Session, cancellationToken);
+        WriteAsync(entry with { ExpiresAt = null }, KvOp.Lock, "acquire", entry.Session, cancellationToken);
 
     /// <summary>Unlocks an entry that its <see cref="DirEntry.Session"/> holds and writes it.</summary>
     /// <returns>Whether the session held the lock.</returns>
     public Task<bool> ReleaseAsync(DirEntry entry, CancellationToken cancellationToken) =>
-        WriteAsync(entry, "release", entry.Session, cancellationToken);
+        WriteAsync(entry, KvOp.Unlock, "release", entry.Session, cancellationToken);
 
     /// <summary>Deletes a key if it exists.</summary>
     public async Task DeleteAsync(ByteString key, CancellationToken cancellationToken) =>
-        await RemoveAsync(key, "", "", cancellationToken);
+        await RemoveAsync(key, KvOp.Delete, modifyIndex: 0, cancellationToken);
 
     /// <summary>Removes a key if it was last changed at that index.</summary>
     /// <returns>False if the check-and-set failed.</returns>
     public Task<bool> CompareAndDeleteAsync(ByteString key, ulong modifyIndex, CancellationToken cancellationToken) =>
-        RemoveAsync(key, "cas", modifyIndex.ToString(CultureInfo.InvariantCulture), cancellationToken);
+        RemoveAsync(key, KvOp.DeleteCas, modifyIndex, cancellationToken);
 
     /// <summary>Deletes all keys with a prefix.</summary>
     public async Task DeleteTreeAsync(ByteString prefix, CancellationToken cancellationToken) =>
-        await RemoveAsync(prefix, "recurse", "", cancellationToken);
+        await RemoveAsync(prefix, KvOp.DeleteTree, modifyIndex: 0, cancellationToken);
 
-    private async Task<bool> WriteAsync(DirEntry entry, string how, string value, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<DirEntry>?> ReadExactlyAsync(
+        string verb,
+        ByteString key,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        _isExact && NeedsTransaction(key)
+            ? await new ExactKeys(_transport).ReadAsync(verb, key, options, cancellationToken)
+            : null;
+
+    private static string Truncate(string key, int prefixLength, string separator) =>
+        separator.Length > 0 && key.IndexOf(separator, prefixLength, StringComparison.Ordinal) is >= 0 and var at
+            ? key[..(at + separator.Length)]
+            : key;
+
+    /// <param name="verb">The operation in a transaction.</param>
+    /// <param name="how">The query parameter that selects the same operation, or empty for none.</param>
+    private async Task<bool> WriteAsync(
+        DirEntry entry,
+        string verb,
+        string how,
+        string value,
+        CancellationToken cancellationToken
+    )
     {
+        if (_isExact && NeedsTransaction(entry.Key))
+        {
+            var operation = new ApiKvTxnOp
+            {
+                Verb = verb,
+                Key = entry.Key,
+                Value = entry.Value is [] ? null : entry.Value,
+                Flags = entry.Flags,
+                Index = verb == KvOp.Cas ? entry.ModifyIndex : 0,
+                Session = verb is KvOp.Lock or KvOp.Unlock ? entry.Session : "",
+                Ttl = _ttl,
+                ExpiresAt = entry.ExpiresAt,
+            };
+            return await new ExactKeys(_transport).WriteAsync(operation, cancellationToken);
+        }
+
         if (entry.Key.StartsWith("/"u8))
         {
             throw new ApiException($"Invalid key. Key must not begin with a '/': {entry.Key}");
@@ -155,9 +221,27 @@ public sealed class KvApi
         return (await _transport.SendAsync(request, cancellationToken)).SaysTrue();
     }
 
-    private async Task<bool> RemoveAsync(ByteString key, string how, string value, CancellationToken cancellationToken)
+    private async Task<bool> RemoveAsync(
+        ByteString key,
+        string verb,
+        ulong modifyIndex,
+        CancellationToken cancellationToken
+    )
     {
-        var request = new ApiRequest(HttpMethod.Delete, Path(key)).WithIf(how.Length > 0, how, value);
+        if (_isExact && NeedsTransaction(key))
+        {
+            var operation = new ApiKvTxnOp
+            {
+                Verb = verb,
+                Key = key,
+                Index = modifyIndex,
+            };
+            return await new ExactKeys(_transport).WriteAsync(operation, cancellationToken);
+        }
+
+        var request = new ApiRequest(HttpMethod.Delete, Path(key))
+            .WithIf(verb == KvOp.DeleteCas, "cas", modifyIndex.ToString(CultureInfo.InvariantCulture))
+            .WithIf(verb == KvOp.DeleteTree, "recurse");
         return (await _transport.SendAsync(request, cancellationToken)).SaysTrue();
     }
 

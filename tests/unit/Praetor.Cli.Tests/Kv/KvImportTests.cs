@@ -28,11 +28,24 @@ public sealed class KvImportTests
     [InlineData("//")]
     [InlineData("a/../")]
     [InlineData("\t")]
-    public async Task Key_that_the_KV_endpoint_would_reject_is_not_imported_by_a_transaction(string prefix)
+    public async Task Prefix_that_the_KV_endpoint_would_reject_is_an_error(string prefix)
     {
         var run = await CliRun.RunAsync(["kv", "import", "-prefix", prefix, Export(64)]);
 
-        Assert.DoesNotContain(run.Agent.Surprises, static it => it.Contains("/v1/txn", StringComparison.Ordinal));
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Equal(1, run.Exit);
+    }
+
+    [Fact]
+    public async Task Slashes_of_keys_stay_if_the_keys_would_collide()
+    {
+        var run = await CliRun.RunAsync(
+            ["kv", "import", "-prefix", "x//y/", """[{"key":"a/b"},{"key":"a//b"}]"""],
+            [new("PUT /v1/kv/x/y/a/b", HttpStatusCode.OK, "true"), new("PUT /v1/txn", HttpStatusCode.OK, "{}")]
+        );
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Equal("Imported: x/y/a/b\nImported: x/y/a//b\n", run.Output);
     }
 
     [Fact]
