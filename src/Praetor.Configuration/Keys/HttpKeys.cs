@@ -33,8 +33,10 @@ internal static class HttpKeys
     public static readonly ConfigKey<IReadOnlyList<string>> AllowedHosts = Keys.List(
             "http_config.allowed_hosts",
             "The host names, without a port, that clients may send in the Host header. This prevents DNS "
-                + "rebinding. IP addresses and localhost are always allowed, and an empty list allows every name. "
-                + "Consul does not have this setting."
+                + "rebinding. IP addresses and localhost are always allowed. With an empty "
+                + "list, the agent rejects only "
+                + "public DNS names on plain HTTP connections to a loopback address, unless ACLs deny requests "
+                + "without a token. Consul does not have this setting."
         )
         .HasEffect();
 

@@ -122,6 +122,11 @@ internal sealed partial class ApiExchange : IDisposable
     public IPAddress? LocalAddress => _features.Get<IHttpConnectionFeature>()?.LocalIpAddress?.Unmap();
 
     /// <summary>
+    /// Whether the connection uses TLS. The request's scheme does not say so, because a client chooses it.
+    /// </summary>
+    public bool UsesTls => _features.Get<ITlsConnectionFeature>() is not null;
+
+    /// <summary>
     /// Whether the connection comes from a Unix socket, from a loopback address, or from the address that it has
     /// connected to. HTTP headers never count, because the client chooses them.
     /// </summary>

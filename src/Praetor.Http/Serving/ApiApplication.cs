@@ -182,7 +182,9 @@ internal sealed partial class ApiApplication(
         {
             return exchange.RespondWithTextAsync(
                 StatusCodes.Status403Forbidden,
-                $"The Host header is not in http_config.allowed_hosts: {exchange.RequestHeaders.Host}"
+                $"The Host header is not in http_config.allowed_hosts: {exchange.RequestHeaders.Host}. "
+                    + "This rule keeps web pages from reaching the agent through DNS rebinding. Use an IP address or "
+                    + "localhost, or list all host names of the HTTP API in that setting"
             );
         }
 
@@ -235,7 +237,8 @@ internal sealed partial class ApiApplication(
         exchange.Headers[ErrorCodes.Header] = RpcErrorCode.Invalid.Name;
         return exchange.RespondWithTextAsync(
             StatusCodes.Status400BadRequest,
-            $"Invalid URL path: a write to {PathCleaning.Escape(exchange.Target.Path.Span)} is not redirected, and nothing "
+            $"Invalid URL path: a write to {PathCleaning.Escape(exchange.Target.Path.Span)} is "
+                + "not redirected, and nothing "
                 + $"was changed. If you mean {escapedPath}, send the request to that path. For a KV key that contains "
                 + "\"//\" or the segment \".\" or \"..\", use /v1/txn"
         );

@@ -55,8 +55,20 @@ public sealed record ApiSettings
     /// <summary>The networks from which write requests are allowed. Empty allows all networks.</summary>
     public IReadOnlyList<IPNetwork> WritersFrom { get; init; } = [];
 
-    /// <summary>The names that the <c>Host</c> of a request may have, without a port; empty for any.</summary>
+    /// <summary>
+    /// The names that the <c>Host</c> of a request may have, without a port. If the list is empty,
+    /// <see cref="BrowserRules"/> rejects only public names on the loopback address.
+    /// </summary>
     public IReadOnlyList<string> AllowedHosts { get; init; } = [];
+
+    /// <summary>The name of the agent's host, which often resolves to a loopback address.</summary>
+    public string HostName { get; init; } = "";
+
+    /// <summary>The domains that the agent's DNS server resolves.</summary>
+    public IReadOnlyList<string> DnsDomains { get; init; } = [];
+
+    /// <summary>Whether ACLs are enabled with the default policy <c>deny</c>.</summary>
+    public bool DeniesByDefault { get; init; }
 
     /// <summary>
     /// The most connections from one client address, or 0 for no limit. Further connections get status 429.

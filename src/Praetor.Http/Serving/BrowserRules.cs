@@ -1,5 +1,7 @@
+using System.Buffers;
 using System.Text;
 using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Tokens;
 using Praetor.Foundation.Network;
 using Praetor.Http.Exchanges;
 
@@ -11,6 +13,11 @@ namespace Praetor.Http.Serving;
 /// </summary>
 internal static class BrowserRules
 {
+    // A site cannot register a name under these domains in the public DNS.
+    private static readonly string[] PrivateDomains = ["localhost", "localdomain", "local", "internal", "home.arpa"];
+
+    private static readonly SearchValues<char> AddressCharacters = SearchValues.Create("0123456789.:");
+
     /// <summary>
     /// Whether the <c>Host</c> header is allowed. With DNS rebinding, a site points its own name at the agent, and only
     /// this header reveals the attack. IP addresses, <c>localhost</c> and Unix sockets are not affected.
@@ -18,18 +25,41 @@ internal static class BrowserRules
     /// </summary>
     public static bool HasAllowedHost(ApiExchange exchange, ApiSettings settings)
     {
-        if (settings.AllowedHosts.Count == 0 || exchange.ClientAddress is null)
+        var header = exchange.RequestHeaders.Host.ToString();
+
+        // Most clients send an IPv4 address, which this test accepts without an allocation.
+        if (exchange.ClientAddress is null || !header.AsSpan().ContainsAnyExcept(AddressCharacters))
         {
             return true;
         }
 
-        var host = new HostString(exchange.RequestHeaders.Host.ToString()).Host;
-        return host.Length == 0
-            || IPText.TryParseHost(host, out _)
-            || Ascii.EqualsIgnoreCase(host, "localhost")
-            || IsListed(host, settings)
-            || IsListed(host.TrimEnd('.'), settings);
+        var host = new HostString(header).Host;
+        if (Ascii.EqualsIgnoreCase(host, "localhost") || IPText.TryParseHost(host, out _))
+        {
+            return true;
+        }
+
+        return settings.AllowedHosts.Count > 0
+            ? IsListed(host, settings) || IsListed(host.TrimEnd('.'), settings)
+            : !ReliesOnLoopback(exchange, settings) || IsPrivate(host.TrimEnd('.'), settings);
     }
+
+    /// <summary>
+    /// Whether only the loopback address protects the agent on this connection. Clients of other addresses use names
+    /// that the agent cannot know. With TLS, a browser rejects the agent's certificate for a foreign name.
+    /// </summary>
+    private static bool ReliesOnLoopback(ApiExchange exchange, ApiSettings settings) =>
+        exchange.LocalAddress?.IsLoopback() == true
+        && !exchange.UsesTls
+        && !(settings.DeniesByDefault && string.IsNullOrEmpty(settings.AgentTokens?[AgentTokenKind.Default]));
+
+    /// <summary>Whether the name is one that a foreign site cannot own.</summary>
+    private static bool IsPrivate(string host, ApiSettings settings) =>
+        !host.Contains('.', StringComparison.Ordinal)
+        || Ascii.EqualsIgnoreCase(host, settings.HostName)
+        || PrivateDomains
+            .Concat(settings.DnsDomains)
+            .Any(domain => host.EndsWith($".{domain.Trim('.')}", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>
     /// Whether a browser marks the request as sent by a page of another origin, which the operator has not allowed by

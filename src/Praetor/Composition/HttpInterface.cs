@@ -6,6 +6,7 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Http.Requests;
 using Praetor.Http.Serving;
+using Praetor.Platform.Network;
 using Praetor.Platform.Tls;
 using Praetor.Sockets;
 
@@ -85,6 +86,9 @@ internal static partial class HttpInterface
             BlockedPrefixes = config.Http.BlockEndpoints,
             WritersFrom = config.Http.WriterNetworks,
             AllowedHosts = config.Http.AllowedHosts,
+            HostName = new MachineNetwork().HostName,
+            DnsDomains = [config.Node.Domain, config.Node.AltDomain],
+            DeniesByDefault = config.Acl.Settings is { Enabled: true, AllowsByDefault: false },
             ConnectionsPerClientMax = config.Limits.HttpMaxConnectionsPerClient,
             Descriptors = ConnectionDescriptors.CreateLimit(loggers),
         };

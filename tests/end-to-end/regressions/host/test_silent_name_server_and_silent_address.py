@@ -34,7 +34,7 @@ TARGETS = {"http": "http://{}:8080/", "tcp": "{}:8080", "udp": "{}:8080"}
 
 
 def test_silent_name_server_and_silent_address():
-    replace_system_file("/etc/hosts", "::1 both.test\n127.0.0.1 both.test\n")
+    replace_system_file("/etc/hosts", "::1 both.internal\n127.0.0.1 both.internal\n")
     # Each lookup blocks its thread for 150 s, which is longer than any wait of this test.
     replace_system_file("/etc/resolv.conf", "nameserver 127.0.0.53\noptions timeout:30 attempts:5\n")
     name_server = socket.socket(type=socket.SOCK_DGRAM)
@@ -45,7 +45,7 @@ def test_silent_name_server_and_silent_address():
     for port in (8080, 8500):
         held.append(socket.create_server(("::1", port), family=socket.AF_INET6, backlog=0))
         held.append(socket.create_connection(("::1", port)))
-    assert socket.getaddrinfo("both.test", 80)[0][4][0] == "::1", "the resolver returns the silent address first"
+    assert socket.getaddrinfo("both.internal", 80)[0][4][0] == "::1", "the resolver returns the silent address first"
 
     def list_checks(prefix):
         return [it for name, it in agent.get("/v1/agent/checks").json.items() if name.startswith(prefix)]
@@ -61,7 +61,7 @@ def test_silent_name_server_and_silent_address():
                     "type": "key",
                     "key": "k",
                     "handler_type": "http",
-                    "http_handler_config": {"path": "http://both.test:8080/watch"},
+                    "http_handler_config": {"path": "http://both.internal:8080/watch"},
                 }
             ],
             "checks": [
@@ -79,7 +79,7 @@ def test_silent_name_server_and_silent_address():
     assert {it["Status"] for it in list_checks("silent")} == {"critical"}, "these checks are critical"
 
     for kind in ("http", "tcp"):
-        agent.put("/v1/agent/check/register", build_check(f"both-{kind}", kind, TARGETS[kind].format("both.test")))
+        agent.put("/v1/agent/check/register", build_check(f"both-{kind}", kind, TARGETS[kind].format("both.internal")))
     wait_until(
         lambda: [it["Status"] for it in list_checks("both")] == ["passing"] * 2,
         "checks of the other name pass",
@@ -88,7 +88,7 @@ def test_silent_name_server_and_silent_address():
     )
     agent.put("/v1/kv/k", "v")
     wait_until(lambda: "/watch" in Application.paths, "the watch reaches its handler")
-    assert agent.run_cli("kv", "get", "-http-addr=both.test:8500", "k").out == "v\n", (
+    assert agent.run_cli("kv", "get", "-http-addr=both.internal:8500", "k").out == "v\n", (
         "the command line reaches the agent"
     )
     assert agent.stop() == 1, "the agent exits without waiting for its lookups"
