@@ -62,13 +62,13 @@ for each in nftables/nftables/10.0.0.11 iptables/iptables/10.0.0.12 legacy/iptab
   ipv6=fd00::${address##*.}
   count 0 Warning redirect -proxy-inbound-port 20000
   on "$pod" ip addr add "$ipv6/64" dev eth0 nodad
-  for port in 80 81; do count 0 Warning redirect -proxy-inbound-port 20000 -exclude-inbound-port $port -reject-inbound-ipv6; done
-  arrives "$pod:81" far tcp "$ipv6" 81
+  for port in 80 81; do count 0 Warning redirect -proxy-inbound-port 20000 -exclude-inbound-port $port; done
+  for port in 81 20000; do arrives "$pod:$port" far tcp "$ipv6" $port; done
   if arrives "$pod:80" far tcp "$ipv6" 80 &>"$work/rejected"; then exit 1; fi
   grep 'Connection refused' "$work/rejected"
   arrives "$pod:80" "$pod" tcp ::1 80
   arrives far:80 "$pod" tcp fd00::2 80
-  output 'routable IPv6 address' redirect -proxy-inbound-port 20000
+  output 'routable IPv6 address' redirect -proxy-inbound-port 20000 -reject-inbound-ipv6=false
   arrives "$pod:80" far tcp "$ipv6" 80
   echo "ok: $pod, IPv6"
 
@@ -98,7 +98,7 @@ for each in nftables/nftables/10.0.0.11 iptables/iptables/10.0.0.12 legacy/iptab
   redirect -proxy-inbound-port 20000
   arrives "$pod:15001" "$pod" tcp fd00::2 80
   on "$pod" curl -sf -X PUT 127.0.0.1:8500/v1/agent/service/register -d '{"Name": "web", "Port": 80, "Connect": {"SidecarService": {}}}'
-  output 'routable IPv6 address' redirect -proxy-id web-sidecar-proxy
+  output 'routable IPv6 address' redirect -proxy-id web-sidecar-proxy -reject-inbound-ipv6=false
   stop "$pod" TERM
   arrives far:80 "$pod" tcp fd00::2 80
   echo "ok: $pod, an IPv6 node"

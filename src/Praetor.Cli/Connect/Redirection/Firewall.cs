@@ -17,11 +17,21 @@ internal sealed class Firewall(Func<string[], string, Task<ProgramRun>> run, boo
     public const string Nftables = "nftables";
     public const string Iptables = "iptables";
 
+    /// <summary>
+    /// Whether the kernel supports IPv6. Otherwise, there is nothing to reject, and the rules would fail.
+    /// </summary>
+    public bool HasIPv6 { get; init; } = true;
+
     /// <summary>Replaces the rules of an earlier run, and returns what the new rules do with IPv6.</summary>
     /// <param name="kind"><see cref="Nftables"/>, <see cref="Iptables"/>, or empty for the first one that works.</param>
     /// <exception cref="CommandException">A program has failed, or the plan does not fit the node.</exception>
     public async Task<IPv6Handling> InstallAsync(RedirectionPlan plan, string kind, CancellationToken cancellationToken)
     {
+        if (!HasIPv6)
+        {
+            plan = plan with { IPv6 = IPv6Handling.Ignore };
+        }
+
         if (kind == Iptables)
         {
             return await InstallWithIptablesAsync(plan, cancellationToken);
@@ -54,7 +64,7 @@ internal sealed class Firewall(Func<string[], string, Task<ProgramRun>> run, boo
                 ? Require(await run(["nft", "list", "table", "ip6", FirewallScripts.Table], ""))
                 : "";
         plan = await FitToNodeAsync(plan, earlier, cancellationToken);
-        Require(await run(["nft", "-f", "-"], FirewallScripts.ForNftables(plan, tables)));
+        Require(await run(["nft", "-f", "-"], FirewallScripts.ForNftables(plan, tables)), plan);
         return plan.IPv6;
     }
 
@@ -72,7 +82,7 @@ internal sealed class Firewall(Func<string[], string, Task<ProgramRun>> run, boo
             await RestoreIPv6Async(plan, ipv6);
         }
 
-        await RestoreAsync("iptables-restore", FirewallScripts.ForIptables(plan, ipv4));
+        Require(await RestoreAsync("iptables-restore", FirewallScripts.ForIptables(plan, ipv4)));
         if (plan.IPv6 != IPv6Handling.Redirect)
         {
             await RestoreIPv6Async(plan, ipv6);
@@ -86,13 +96,13 @@ internal sealed class Firewall(Func<string[], string, Task<ProgramRun>> run, boo
         // A host without ip6tables has no earlier rules to remove, so its fault matters only if there are rules to add.
         if (FirewallScripts.ForIp6tables(plan, listing.Output) is { } script)
         {
-            Require(listing);
-            await RestoreAsync("ip6tables-restore", script);
+            Require(listing, plan);
+            Require(await RestoreAsync("ip6tables-restore", script), plan);
         }
     }
 
-    private async Task RestoreAsync(string program, string script) =>
-        Require(await run([program, "--wait", "--noflush"], script));
+    private Task<ProgramRun> RestoreAsync(string program, string script) =>
+        run([program, "--wait", "--noflush"], script);
 
     /// <param name="earlier">The listing of the current IPv6 rules.</param>
     private async Task<RedirectionPlan> FitToNodeAsync(
@@ -144,6 +154,25 @@ internal sealed class Firewall(Func<string[], string, Task<ProgramRun>> run, boo
     }
 
     private static string Require(ProgramRun result) => result.Fault is { } fault ? throw Fail(fault) : result.Output;
+
+    /// <summary>
+    /// Requires the success of a step with IPv6 rules, which a host may not support. A fault names the failed program,
+    /// and nftables also quotes the failed rule.
+    /// </summary>
+    private static void Require(ProgramRun result, RedirectionPlan plan) =>
+        Require(
+            result.Fault is { } fault
+            && plan.IPv6 == IPv6Handling.RejectInbound
+            && fault.Contains("ip6", StringComparison.Ordinal)
+                ? result with
+                {
+                    Fault =
+                        $"{fault}\nIf the firewall lacks support for IPv6, install that "
+                        + "support. To let IPv6 connections "
+                        + "bypass the proxy instead, pass -reject-inbound-ipv6=false.",
+                }
+                : result
+        );
 
     private static CommandException Fail(string cause) => new($"Error setting up traffic redirection rules: {cause}");
 }

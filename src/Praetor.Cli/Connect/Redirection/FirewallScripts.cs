@@ -88,7 +88,7 @@ internal static partial class FirewallScripts
         if (plan.IPv6 == IPv6Handling.RejectInbound)
         {
             lines.AddRange([
-                .. plan.InboundExclusions().Select(static rule => IptablesRule(InboundChain, rule)),
+                .. plan.InboundExclusions(IPFamily.IPv6).Select(static rule => IptablesRule(InboundChain, rule)),
                 $"-A {InboundChain} ! -i lo -p tcp --tcp-flags SYN,ACK SYN -j REJECT --reject-with tcp-reset",
                 // The jump comes first, because an earlier rule of the host could accept the connection.
                 $"-I {Jump}",
@@ -102,7 +102,7 @@ internal static partial class FirewallScripts
         [
             $"add table ip6 {Table}",
             $"add chain ip6 {Table} input {{ type filter hook input priority 0; }}",
-            .. plan.InboundExclusions().Select(static rule => NftRule(IPFamily.IPv6, "input", rule)),
+            .. plan.InboundExclusions(IPFamily.IPv6).Select(static rule => NftRule(IPFamily.IPv6, "input", rule)),
             // Only the first packet of a connection matches, so replies to outbound connections still arrive.
             $"add rule ip6 {Table} input iif != lo tcp flags & (syn | ack) == syn reject with tcp reset",
         ];

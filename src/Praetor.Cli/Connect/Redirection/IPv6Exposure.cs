@@ -14,7 +14,7 @@ internal static class IPv6Exposure
 
     private const string Advice =
         "Only IPv4 is redirected, so clients can reach a service that listens on IPv6 without its proxy. "
-        + "To prevent that, run the command again with -reject-inbound-ipv6.";
+        + "To prevent that, run the command again without -reject-inbound-ipv6=false.";
 
     /// <param name="listing">The run of a program that prints <see cref="AddressFile"/>.</param>
     /// <returns>Null if the network namespace has no routable IPv6 address.</returns>

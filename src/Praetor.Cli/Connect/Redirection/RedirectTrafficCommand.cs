@@ -56,8 +56,8 @@ internal sealed class RedirectTrafficCommand : ApiCommand
             namespace through a transparent proxy. Run the command as root on Linux.
 
             IPv6 traffic is redirected only on an IPv6 node, whose agent advertises an
-            IPv6 address. On other nodes, the command prints a warning if the namespace
-            has a routable IPv6 address, unless you pass -reject-inbound-ipv6.
+            IPv6 address. On other nodes, the rules reject inbound TCP connections over
+            IPv6, unless you pass -reject-inbound-ipv6=false.
 
                 $ praetor connect redirect-traffic -proxy-id web-sidecar-proxy -proxy-uid 1234
             """;
@@ -185,11 +185,14 @@ internal sealed class RedirectTrafficCommand : ApiCommand
         // Without -proxy-id, the application may have responded instead of the agent. It must not be able to remove
         // the IPv6 rules of an earlier run.
         var isTrusted = isIPv6Node == true || _id.Value.Length > 0;
-        var firewall = new Firewall(RunAsync, isTrusted ? isIPv6Node : null);
+        var firewall = new Firewall(RunAsync, isTrusted ? isIPv6Node : null)
+        {
+            HasIPv6 = File.Exists(IPv6Exposure.AddressFile),
+        };
         var handling = await firewall.InstallAsync(plan, _firewall.Value, cancellationToken);
         if (
             (handling == IPv6Handling.Ignore || (handling == IPv6Handling.RejectInbound && isIPv6Node is null))
-            && File.Exists(IPv6Exposure.AddressFile)
+            && firewall.HasIPv6
             && IPv6Exposure.BuildWarning(await RunAsync(["cat", IPv6Exposure.AddressFile], "")) is { } warning
         )
         {

@@ -65,9 +65,9 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     );
     private readonly GoFlag<bool> _rejectsIPv6 = flags.AddBool(
         "reject-inbound-ipv6",
-        false,
-        "Rejects inbound TCP connections over IPv6, which would bypass the proxy. Excluded inbound ports stay open. "
-            + "The flag has no effect on an IPv6 node."
+        true,
+        "Rejects inbound TCP connections over IPv6, which would bypass the proxy. The proxy's public listener and "
+            + "excluded inbound ports stay open. The default is true. The flag has no effect on an IPv6 node."
     );
 
     /// <summary>Builds the plan from the flags alone.</summary>

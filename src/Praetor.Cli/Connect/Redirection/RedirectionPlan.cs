@@ -43,17 +43,16 @@ internal sealed record RedirectionPlan
     /// to the proxy's own port are left alone.
     /// </summary>
     public IEnumerable<NatRule> Inbound(IPFamily family) =>
-        [
-            .. InboundExclusions(),
-            .. family == IPFamily.IPv6
-                ? (NatRule[])[new() { Port = FormattableString.Invariant($"{InboundPort}") }]
-                : [],
-            new() { LocalPort = InboundPort },
-        ];
+        [.. InboundExclusions(family), new() { LocalPort = InboundPort }];
 
-    /// <summary>The rules that let inbound connections bypass the proxy, over both IPv4 and IPv6.</summary>
-    public IEnumerable<NatRule> InboundExclusions() =>
-        ExcludedInboundPorts.Select(static port => new NatRule { Port = port });
+    /// <summary>
+    /// The rules for the inbound connections that are neither redirected nor rejected. The proxy's own port stays open
+    /// over IPv6, because other proxies may connect to it in a dual-stack network.
+    /// </summary>
+    public IEnumerable<NatRule> InboundExclusions(IPFamily family) =>
+        ExcludedInboundPorts
+            .Concat(family == IPFamily.IPv6 ? [FormattableString.Invariant($"{InboundPort}")] : [])
+            .Select(static port => new NatRule { Port = port });
 
     /// <summary>
     /// The rules for new outbound connections of one address family. The DNS rules come first, so they also apply to
@@ -106,7 +105,7 @@ internal enum IPv6Handling
     /// <summary>The connections bypass the proxy.</summary>
     Ignore,
 
-    /// <summary>Inbound connections are rejected, except on the excluded ports.</summary>
+    /// <summary>Inbound connections are rejected, except on the proxy's port and the excluded ports.</summary>
     RejectInbound,
 
     /// <summary>The connections are redirected like those over IPv4. This applies on an IPv6 node.</summary>

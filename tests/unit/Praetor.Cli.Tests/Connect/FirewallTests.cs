@@ -13,6 +13,7 @@ public sealed class FirewallTests
     // The result of each command that does not simply succeed, and the scripts that the programs have received.
     private readonly Dictionary<string, ProgramRun> _results = [];
     private readonly List<(string Program, string Script)> _scripts = [];
+    private bool _hasIPv6 = true;
 
     /// <summary>Bug: the redirection moved these connections to another address, on which the proxy did not listen.</summary>
     [Fact]
@@ -63,12 +64,40 @@ public sealed class FirewallTests
         Assert.DoesNotContain(_scripts, static it => it.Program == "iptables-restore");
     }
 
-    [Fact]
-    public async Task Other_nodes_need_no_ip6tables()
+    /// <summary>Bug: a neighbour reached the application at its link-local address, without the proxy.</summary>
+    [Theory]
+    [InlineData(Firewall.Nftables, false)]
+    [InlineData(Firewall.Nftables, null)]
+    [InlineData(Firewall.Iptables, false)]
+    [InlineData(Firewall.Iptables, null)]
+    public async Task Other_nodes_reject_IPv6_by_default_except_on_open_ports(string kind, bool? isIPv6Node)
     {
+        await InstallAsync(kind, isIPv6Node, "-exclude-inbound-port=22");
+
+        Assert.Matches("(?i)dport 22 .*return\n.*dport 2 .*return\n.*reject", _scripts[^1].Script);
+    }
+
+    [Fact]
+    public async Task Missing_ip6tables_is_an_error_that_names_the_remedy()
+    {
+        _results["ip6tables-save"] = new("", "ip6tables-save: not found");
+
+        var failure = await Assert.ThrowsAsync<CommandException>(() =>
+            InstallAsync(Firewall.Iptables, isIPv6Node: false)
+        );
+
+        Assert.Contains("-reject-inbound-ipv6=false", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, "-reject-inbound-ipv6=true")]
+    [InlineData(true, "-reject-inbound-ipv6=false")]
+    public async Task Kernel_without_IPv6_and_the_flag_need_no_ip6tables(bool hasIPv6, string flag)
+    {
+        _hasIPv6 = hasIPv6;
         _results["ip6tables-save"] = new("", "not found");
 
-        Assert.Equal(IPv6Handling.Ignore, await InstallAsync(Firewall.Iptables, isIPv6Node: false));
+        Assert.Equal(IPv6Handling.Ignore, await InstallAsync(Firewall.Iptables, isIPv6Node: false, flag));
         Assert.Equal("iptables-restore", Assert.Single(_scripts).Program);
     }
 
@@ -108,7 +137,7 @@ public sealed class FirewallTests
         var set = new GoFlagSet();
         var flags = new RedirectionFlags(set);
         set.Parse(["-proxy-uid=1", "-proxy-inbound-port=2", .. arguments]);
-        return new Firewall(RunAsync, isIPv6Node).InstallAsync(
+        return new Firewall(RunAsync, isIPv6Node) { HasIPv6 = _hasIPv6 }.InstallAsync(
             flags.BuildPlan(hasProxy: false),
             kind,
             CancellationToken.None
