@@ -394,11 +394,15 @@ public sealed partial class ListNodesOptions : QueryOptions
     {
         if (options is ListNodesOptions same)
         {
+            Peer = same.Peer;
             Filter = same.Filter;
             Near = same.Near;
             NodeMeta = same.NodeMeta;
         }
     }
+
+    /// <summary>Returns the records that are imported from this cluster peer, instead of the local records.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -414,6 +418,7 @@ public sealed partial class ListNodesOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter)
         .With("near", Near)
         .WithPairs("node-meta", NodeMeta);
@@ -430,10 +435,14 @@ public sealed partial class ListServicesOptions : QueryOptions
     {
         if (options is ListServicesOptions same)
         {
+            Peer = same.Peer;
             Filter = same.Filter;
             NodeMeta = same.NodeMeta;
         }
     }
+
+    /// <summary>Returns the records that are imported from this cluster peer, instead of the local records.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -444,6 +453,7 @@ public sealed partial class ListServicesOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter)
         .WithPairs("node-meta", NodeMeta);
 }
@@ -514,9 +524,13 @@ public sealed partial class GetNodeOptions : QueryOptions
     {
         if (options is GetNodeOptions same)
         {
+            Peer = same.Peer;
             Filter = same.Filter;
         }
     }
+
+    /// <summary>Returns the records that are imported from this cluster peer, instead of the local records.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -524,6 +538,7 @@ public sealed partial class GetNodeOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter);
 }
 
@@ -538,10 +553,14 @@ public sealed partial class ListNodeServicesOptions : QueryOptions
     {
         if (options is ListNodeServicesOptions same)
         {
+            Peer = same.Peer;
             Filter = same.Filter;
             MergeCentralConfig = same.MergeCentralConfig;
         }
     }
+
+    /// <summary>Returns the records that are imported from this cluster peer, instead of the local records.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -554,6 +573,7 @@ public sealed partial class ListNodeServicesOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter)
         .WithFlag("merge-central-config", MergeCentralConfig);
 }
@@ -790,11 +810,15 @@ public sealed partial class ListServiceChecksOptions : QueryOptions
     {
         if (options is ListServiceChecksOptions same)
         {
+            Peer = same.Peer;
             Filter = same.Filter;
             Near = same.Near;
             NodeMeta = same.NodeMeta;
         }
     }
+
+    /// <summary>Returns the records that are imported from this cluster peer, instead of the local records.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -810,6 +834,7 @@ public sealed partial class ListServiceChecksOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter)
         .With("near", Near)
         .WithPairs("node-meta", NodeMeta);
@@ -826,9 +851,13 @@ public sealed partial class ListNodeChecksOptions : QueryOptions
     {
         if (options is ListNodeChecksOptions same)
         {
+            Peer = same.Peer;
             Filter = same.Filter;
         }
     }
+
+    /// <summary>Returns the records that are imported from this cluster peer, instead of the local records.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -836,6 +865,7 @@ public sealed partial class ListNodeChecksOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter);
 }
 
@@ -851,11 +881,15 @@ public sealed partial class ListChecksOptions : QueryOptions
         if (options is ListChecksOptions same)
         {
             Status = same.Status;
+            Peer = same.Peer;
             Filter = same.Filter;
             Near = same.Near;
             NodeMeta = same.NodeMeta;
         }
     }
+
+    /// <summary>Returns the records that are imported from this cluster peer, instead of the local records.</summary>
+    public string? Peer { get; set; }
 
     /// <summary>Returns only the results that match this filter expression.</summary>
     public string? Filter { get; set; }
@@ -871,6 +905,7 @@ public sealed partial class ListChecksOptions : QueryOptions
     internal override bool BelongsToOperation => true;
 
     internal override ApiRequest AddTo(ApiRequest request) => request
+        .With("peer", Peer)
         .With("filter", Filter)
         .With("near", Near)
         .WithPairs("node-meta", NodeMeta);

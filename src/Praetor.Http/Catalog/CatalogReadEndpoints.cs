@@ -57,6 +57,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             datacenter => new DCSpecificRequest
             {
                 Datacenter = datacenter,
+                PeerName = exchange.Query.Get("peer"),
                 NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                 Source = Reads.Near(exchange.Query, agent),
             },
@@ -71,29 +72,39 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             datacenter => new DCSpecificRequest
             {
                 Datacenter = datacenter,
+                PeerName = exchange.Query.Get("peer"),
                 NodeMetaFilters = Reads.NodeMeta(exchange.Query),
             },
             static (it, reply) => ServiceListJson.RespondAsync(it, reply.Services)
         );
 
-    private ValueTask GatewayServicesAsync(ApiExchange exchange) =>
-        exchange.PathRest.IsEmpty
-            ? exchange.RespondBadRequestAsync("Missing gateway name")
-            : Reads.ReadCatalogAsync(
-                exchange,
-                agent,
-                CatalogMethods.GatewayServices,
-                datacenter => new ServiceSpecificRequest
-                {
-                    Datacenter = datacenter,
-                    ServiceName = exchange.PathRestText(),
-                },
-                static (it, reply) =>
-                    it.RespondWithJsonListAsync(
-                        reply.Services ?? [],
-                        static (json, link) => Normalized.Create(link).WriteJson(json)
-                    )
+    private ValueTask GatewayServicesAsync(ApiExchange exchange)
+    {
+        if (exchange.PathRest.IsEmpty)
+        {
+            return exchange.RespondBadRequestAsync("Missing gateway name");
+        }
+
+        if (exchange.Query.Get("peer").Length > 0)
+        {
+            return exchange.RespondBadRequestAsync(
+                "A cluster peer does not export the services of its gateways. Omit ?peer to "
+                    + "list those of a local gateway"
             );
+        }
+
+        return Reads.ReadCatalogAsync(
+            exchange,
+            agent,
+            CatalogMethods.GatewayServices,
+            datacenter => new ServiceSpecificRequest { Datacenter = datacenter, ServiceName = exchange.PathRestText() },
+            static (it, reply) =>
+                it.RespondWithJsonListAsync(
+                    reply.Services ?? [],
+                    static (json, link) => Normalized.Create(link).WriteJson(json)
+                )
+        );
+    }
 
     private ValueTask ServiceNodesAsync(ApiExchange exchange, bool connect)
     {
@@ -134,7 +145,12 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 exchange,
                 agent,
                 CatalogMethods.NodeServices,
-                datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
+                datacenter => new NodeSpecificRequest
+                {
+                    Datacenter = datacenter,
+                    PeerName = exchange.Query.Get("peer"),
+                    Node = exchange.PathRestText(),
+                },
                 (it, reply) =>
                     it.RespondWithJsonAsync(
                         Normalized.Create(agent.ChooseTranslation(it).Translate(reply.NodeServices)),
@@ -152,6 +168,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 datacenter => new NodeSpecificRequest
                 {
                     Datacenter = datacenter,
+                    PeerName = exchange.Query.Get("peer"),
                     Node = exchange.PathRestText(),
                     MergeCentralConfig = exchange.Query.Has("merge-central-config"),
                 },

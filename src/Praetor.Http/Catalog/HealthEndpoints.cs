@@ -54,7 +54,12 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                 exchange,
                 agent,
                 HealthMethods.NodeChecks,
-                datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
+                datacenter => new NodeSpecificRequest
+                {
+                    Datacenter = datacenter,
+                    PeerName = exchange.Query.Get("peer"),
+                    Node = exchange.PathRestText(),
+                },
                 static (it, reply) => it.RespondWithJsonListAsync(reply.HealthChecks, Checks.Write)
             );
 
@@ -68,6 +73,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                 datacenter => new ServiceSpecificRequest
                 {
                     Datacenter = datacenter,
+                    PeerName = exchange.Query.Get("peer"),
                     ServiceName = exchange.PathRestText(),
                     NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                     Source = Reads.Near(exchange.Query, agent),
@@ -85,6 +91,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                 datacenter => new ChecksInStateRequest
                 {
                     Datacenter = datacenter,
+                    PeerName = exchange.Query.Get("peer"),
                     State = exchange.PathRestText(),
                     NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                     Source = Reads.Near(exchange.Query, agent),

@@ -30,7 +30,7 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
         ReadAsync(
             exchange,
             CatalogMethods.NodeDump,
-            static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+            datacenter => new DCSpecificRequest { Datacenter = datacenter, PeerName = exchange.Query.Get("peer") },
             async (it, reply) =>
                 await it.RespondWithJsonListAsync<NodeDump>(
                     [.. await WithVersionsAsync(it, reply.Dump ?? []), .. reply.ImportedDump ?? []],

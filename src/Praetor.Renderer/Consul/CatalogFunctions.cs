@@ -69,7 +69,7 @@ internal static class CatalogFunctions
                 )
         )
         {
-            Parameters = text.Parameters,
+            Parameters = text.CatalogParameters,
             IsShared = true,
             Permission = "service:read on every service",
         };
@@ -91,7 +91,7 @@ internal static class CatalogFunctions
                 )
         )
         {
-            Parameters = text.Parameters,
+            Parameters = text.CatalogParameters,
             IsShared = true,
             Permission = "node:read on every node",
         };
@@ -175,7 +175,7 @@ internal static class CatalogFunctions
             )
         {
             _isOwn = text["name"].Length == 0;
-            Parameters = text.Parameters;
+            Parameters = text.CatalogParameters;
             Permission = "node:read on the node, and service:read on its services";
         }
 

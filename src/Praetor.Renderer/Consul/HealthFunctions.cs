@@ -90,10 +90,9 @@ internal static class HealthFunctions
         {
             Parameters =
             [
-                .. text.Parameters,
+                .. text.CatalogParameters,
                 ("tag", text["tag"]),
                 ("passing", states is ["passing"] ? "1" : ""),
-                ("peer", peer),
                 ("sameness-group", group),
             ],
             IsShared = true,

@@ -67,6 +67,11 @@ internal sealed partial class QueryText
     public (string Name, string Value)[] Parameters =>
         [("dc", this["dc"]), ("near", this["near"]), ("ns", Option("ns")), ("partition", Option("partition"))];
 
+    /// <summary>
+    /// The parameters of a catalog or health query, which can also read the records of a cluster peer.
+    /// </summary>
+    public (string Name, string Value)[] CatalogParameters => [.. Parameters, ("peer", Option("peer"))];
+
     /// <summary>Datacenter, options and node in a fixed order, for the query's name.</summary>
     public string Scope =>
         Prefixed("@", this["dc"])

@@ -34,6 +34,8 @@ operations:
     description: Returns the nodes of the datacenter.
     permission: "`node:read`. The response omits what the token may not read."
     uses: [dc, consistency, max_stale, leader, blocking, filter, near, node-meta]
+    parameters:
+      peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
       200: list of Node; The nodes.
 
@@ -45,6 +47,8 @@ operations:
       `ServiceName`.
     permission: "`service:read`. The response omits what the token may not read."
     uses: [dc, consistency, max_stale, leader, blocking, filter, cached, node-meta]
+    parameters:
+      peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
       200: map of list of string; The tags of each service, by service name.
 
@@ -83,6 +87,7 @@ operations:
     example: /v1/catalog/node/db-1
     parameters:
       node: string; The name of the node.
+      peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
       200: nullable NodeServices; The node, or null if the node does not exist.
 
@@ -95,6 +100,7 @@ operations:
     example: /v1/catalog/node-services/db-1
     parameters:
       node: string; The name of the node.
+      peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
       200: NodeServiceList; The node and its instances.
 

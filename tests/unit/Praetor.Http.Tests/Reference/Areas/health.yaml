@@ -63,6 +63,7 @@ operations:
     example: /v1/health/checks/web
     parameters:
       service: string; The name of the service.
+      peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
       200: list of HealthCheck; The checks.
 
@@ -75,6 +76,7 @@ operations:
     example: /v1/health/node/node-1
     parameters:
       node: string; The name of the node.
+      peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
       200: list of HealthCheck; The checks.
 
@@ -87,6 +89,7 @@ operations:
     example: /v1/health/state/critical
     parameters:
       state: string; The state, which is `passing`, `warning`, `critical` or `any`.
+      peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
       200: list of HealthCheck; The checks.
 
