@@ -14,7 +14,15 @@ namespace Praetor.Dns.Answers;
 /// <param name="recursors">Resolve all other names.</param>
 /// <param name="hasEdns">Whether the query uses EDNS.</param>
 /// <param name="seed">Seeds the random order of addresses.</param>
-internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursors, bool hasEdns, int seed)
+/// <param name="time">The clock for the timeout of hosts that a response can do without.</param>
+internal sealed class AliasFinder(
+    Zones zones,
+    Finder finder,
+    Recursors recursors,
+    bool hasEdns,
+    int seed,
+    TimeProvider time
+)
 {
     // The longest CNAME chain that is followed, as in Consul.
     private const int DepthMax = 3;
@@ -25,6 +33,10 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     // Limits the lookups of nested aliases for the whole response. Without a limit, sixteen instances that name each
     // other would cost 4,000 lookups.
     private const int NestedHostsMax = 16;
+
+    // A response that has IP addresses omits the hosts that take longer, so that a dead recursor cannot make the client
+    // time out. Resolvers wait at least a second.
+    private static readonly TimeSpan OptionalHostsWaitMax = TimeSpan.FromMilliseconds(500);
 
     // Limits the records for each host. Few clients try more than 64. Without EDNS, Consul returns five.
     private readonly int _addressesMax = hasEdns ? 64 : 5;
@@ -56,11 +68,17 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     )
     {
         var all = ListAddresses(found, question.Zone, type).ToList();
-        if (path.Count == 1 && all.Exists(it => it.Data is not null && ServiceAnswers.IsAddressFor(type, it.Type)))
+        if (!all.Exists(static it => it.HostName is not null))
         {
-            // A response that has IP addresses names no host, so it must not wait for a recursor.
             return found;
         }
+
+        var hasAddress = all.Exists(it => it.Data is not null && ServiceAnswers.IsAddressFor(type, it.Type));
+        using var timeout = new CancellationTokenSource(
+            hasAddress ? OptionalHostsWaitMax : Timeout.InfiniteTimeSpan,
+            time
+        );
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
 
         // The response prefers the hosts that are resolved here, so choose them at random. A prepared query has ordered
         // its instances already.
@@ -76,7 +94,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         {
             if (address.HostName is { } host && finding.Count < HostsMax && !finding.ContainsKey(address.Text))
             {
-                finding[address.Text] = ResolveRecordsAsync(host, type, path, cancellationToken);
+                finding[address.Text] = ResolveInTimeAsync(host);
             }
         }
 
@@ -91,6 +109,19 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         {
             Hosts = hosts,
         };
+
+        async Task<IReadOnlyList<Record>> ResolveInTimeAsync(byte[] host)
+        {
+            try
+            {
+                return await ResolveRecordsAsync(host, type, path, ended.Token);
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                // The other instances are enough for a response.
+                return [];
+            }
+        }
     }
 
     private static IEnumerable<CatalogAddress> ListAddresses(Found found, Zone zone, RecordType type)
@@ -128,7 +159,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
 
         if (zones.Read(name, type) is not { Lookup: not Lookup.Reverse } question)
         {
-            return await RecordsElsewhereAsync(host, wantsAll, cancellationToken);
+            return await RecordsElsewhereAsync(host, type, wantsAll, cancellationToken);
         }
 
         if (question.Lookup is Lookup.NameServers)
@@ -147,21 +178,41 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     }
 
     /// <summary>
-    /// Queries the recursors for A records, whatever type the client requested, as Consul does. Keeps only address and
-    /// CNAME records, unless the client requested ANY.
+    /// Queries the recursors for the addresses that the type selects. Keeps only address and CNAME records, unless the
+    /// client requested ANY.
     /// </summary>
     private async ValueTask<IReadOnlyList<Record>> RecordsElsewhereAsync(
         byte[] host,
+        RecordType type,
         bool wantsAll,
         CancellationToken cancellationToken
     )
     {
-        var question = OutgoingQuery.Build(host, RecordType.A);
-        var reply = await recursors.AskAsync(question, Transport.Udp, zones.Settings, cancellationToken);
-        return reply is null
-            ? []
-            : [.. ReplyMessage.AnswerSection(reply).Where(it => wantsAll || it.LeadsToHost).Take(_addressesMax)];
+        if (type != RecordType.Any)
+        {
+            return await AskAsync(type == RecordType.Aaaa ? RecordType.Aaaa : RecordType.A);
+        }
+
+        // Recursors need not answer ANY completely (RFC 8482). Both responses repeat the chain of CNAME records.
+        var both = await Task.WhenAll(AskAsync(RecordType.A), AskAsync(RecordType.Aaaa));
+        return [.. both[0], .. both[1].Where(it => !both[0].Exists(known => HaveSameOwnerAndType(known, it)))];
+
+        async Task<List<Record>> AskAsync(RecordType asked)
+        {
+            var question = OutgoingQuery.Build(host, asked);
+            var reply = await recursors.AskAsync(question, Transport.Udp, zones.Settings, cancellationToken);
+            var records = reply is null ? [] : ReplyMessage.AnswerSection(reply);
+            return
+            [
+                .. records
+                    .Where(it => it.Type == asked || it.Type == RecordType.Cname || (wantsAll && !it.LeadsToHost))
+                    .Take(_addressesMax),
+            ];
+        }
     }
+
+    private static bool HaveSameOwnerAndType(in Record first, in Record second) =>
+        first.Type == second.Type && DnsName.AreSame(first.Owner, second.Owner);
 
     private List<Record> Plan(Question question, byte[] host, RecordType type, in Found found)
     {

@@ -152,7 +152,8 @@ internal sealed class Responder(
             new Finder(new AliasLink(link), zones, metrics),
             recursors,
             query.HasEdns,
-            random.Next()
+            random.Next(),
+            time
         ).FindAsync(finding, question, DnsName.ToLower(query.Name), query.Type, cancellationToken);
 
     private async ValueTask<Found> FindOwnerAsync(

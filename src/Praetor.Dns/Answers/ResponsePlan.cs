@@ -106,7 +106,10 @@ internal sealed class ResponsePlan
         HasFreeExtras = true;
     }
 
-    private IReadOnlyList<Record> FindHostRecords(CatalogAddress host, in Found found)
+    /// <summary>
+    /// Returns the records of a host. If the hosts have not been looked up, sets <see cref="LacksHosts"/>.
+    /// </summary>
+    public IReadOnlyList<Record> FindHostRecords(CatalogAddress host, in Found found)
     {
         LacksHosts |= found.Hosts is null;
         return found.Hosts?.GetValueOrDefault(host.Text) ?? [];

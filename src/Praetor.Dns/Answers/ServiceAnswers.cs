@@ -62,7 +62,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
     }
 
     /// <summary>
-    /// Adds the instances' IP addresses. If there are none, adds a CNAME for one instance's host name.
+    /// Adds the instances' IP addresses, including the addresses to which their host names resolve.
     /// </summary>
     public void AddAddresses(
         ResponsePlan plan,
@@ -87,35 +87,97 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
 
         _order.Begin(instances.Length);
         _addresses.Clear();
-        CatalogAddress? host = null;
-        for (var i = 0; i < instances.Length && plan.Answers.Length < wanted; i++)
+        if (service.HasHostNames)
         {
-            var records = instances[isOrdered ? i : _order.Next()];
-            var address = records.AddressFor(type);
-            if (address.HostName is { } own && DnsName.AreSame(name, own))
+            var addresses = new List<CatalogAddress>(instances.Length);
+            for (var i = 0; i < instances.Length; i++)
             {
-                // It would be an alias of itself.
-                address = records.Node.Addresses.For(type);
+                addresses.Add(ChooseAddress(instances[isOrdered ? i : _order.Next()], name, type));
             }
 
-            if (address.Data is { } data)
+            AddWithHosts(plan, addresses, type, found, ttl, wanted);
+            return;
+        }
+
+        for (var i = 0; i < instances.Length && plan.Answers.Length < wanted; i++)
+        {
+            var address = instances[isOrdered ? i : _order.Next()].AddressFor(type);
+            if (address.Data is { } data && IsAddressFor(type, address.Type) && _addresses.Add(ToKey(data)))
             {
-                if (IsAddressFor(type, address.Type) && _addresses.Add(ToKey(data)))
-                {
-                    plan.Add(new Record(address.Type, ttl, null, data));
-                }
+                plan.Add(new Record(address.Type, ttl, null, data));
             }
-            else if (address.HostName is not null && (host is null || found.Hosts?.ContainsKey(host.Text) == false))
+        }
+    }
+
+    /// <summary>An instance that would be an alias of the queried name itself has the address of its node.</summary>
+    private static CatalogAddress ChooseAddress(InstanceRecords records, ReadOnlySpan<byte> name, RecordType type)
+    {
+        var address = records.AddressFor(type);
+        return address.HostName is { } own && DnsName.AreSame(name, own) ? records.Node.Addresses.For(type) : address;
+    }
+
+    /// <summary>
+    /// A CNAME must be the only record of its name (RFC 1034 section 3.6.2), so it can stand for only one instance.
+    /// With several instances, the addresses of their hosts therefore become records of the queried name.
+    /// </summary>
+    private void AddWithHosts(
+        ResponsePlan plan,
+        List<CatalogAddress> addresses,
+        RecordType type,
+        in Found found,
+        uint ttl,
+        int wanted
+    )
+    {
+        var records = new List<(int Rank, RecordType Type, byte[] Data)>();
+        CatalogAddress? alias = null;
+        foreach (var address in addresses)
+        {
+            if (address.Data is { } data && IsAddressFor(type, address.Type))
             {
-                // Only some of many hosts are resolved, and a CNAME is useless without the address of its target.
-                host = address;
+                records.Add((0, address.Type, data));
+            }
+            else if (address.HostName is not null)
+            {
+                var rank = 0;
+                foreach (var record in plan.FindHostRecords(address, found))
+                {
+                    if (
+                        record is { Type: RecordType.A or RecordType.Aaaa, Data: { } resolved }
+                        && IsAddressFor(type, record.Type)
+                    )
+                    {
+                        records.Add((rank++, record.Type, resolved));
+                    }
+                }
+
+                // Only some of many hosts are looked up, and a CNAME is useless without the address of its target.
+                alias = alias is null || found.Hosts?.ContainsKey(alias.Text) == false ? address : alias;
             }
         }
 
-        // A CNAME must be the only record of its name (RFC 1034 section 3.6.2).
-        if (plan.Answers.Length == 0 && host is not null)
+        // Without recursors, only a CNAME can lead a client to a host outside our zones.
+        var needsClient =
+            alias is not null
+            && settings.Recursors.Count == 0
+            && plan.FindHostRecords(alias, found).Count == 0
+            && !addresses.Exists(it => it.Data is not null && IsAddressFor(type, it.Type));
+        var isOnlyHost = addresses.TrueForAll(it =>
+            string.Equals(it.Text, alias?.Text, StringComparison.OrdinalIgnoreCase)
+        );
+        if (alias is not null && (isOnlyHost || needsClient || records.Count == 0))
         {
-            plan.AddAlias(host, ttl, found, keepsTtls: false);
+            plan.AddAlias(alias, ttl, found, keepsTtls: false);
+            return;
+        }
+
+        // Every instance gets one record before any gets a second one, because a UDP response has room for only three.
+        foreach (var (_, recordType, data) in records.OrderBy(static it => it.Rank))
+        {
+            if (plan.Answers.Length < wanted && _addresses.Add(ToKey(data)))
+            {
+                plan.Add(new Record(recordType, ttl, null, data));
+            }
         }
     }
 

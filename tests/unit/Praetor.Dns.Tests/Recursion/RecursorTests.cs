@@ -167,19 +167,66 @@ public sealed class RecursorTests
         }
     }
 
-    /// <summary>Bug: a client agent, whose lookups are asynchronous, waited for hosts that it did not use.</summary>
-    [Fact]
-    public async Task Service_with_an_IP_address_needs_no_recursor_after_an_asynchronous_lookup()
+    /// <summary>Bug: the recursor was always asked for A records.</summary>
+    [Theory]
+    [InlineData("ext.node.consul", nameof(RecordType.A), "192.0.2.1")]
+    [InlineData("ext.node.consul", nameof(RecordType.Aaaa), "2001:db8::1")]
+    [InlineData("web.service.consul", nameof(RecordType.Aaaa), "2001:db8::1")]
+    [InlineData("web.service.consul", nameof(RecordType.Any), "192.0.2.1 2001:db8::1")]
+    [InlineData("web.service.consul", nameof(RecordType.Srv), "192.0.2.1 2001:db8::1")]
+    public async Task Host_name_gets_the_addresses_of_the_requested_family(string name, string type, string expected)
     {
-        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
+        await using var recursor = new StubRecursor(static query => [ResolveNumberedHost(query)]);
+        _catalog.Add("ext", "h1.example.org", "web", 80);
+
+        var response = Decoded.Read(await AskAsync(name, Enum.Parse<RecordType>(type), recursor));
+
+        Assert.EndsWith(" h1.example.org.", response.Answers[0], StringComparison.Ordinal);
+        Assert.Equal(expected, ListData([.. response.Answers.Skip(1), .. response.Extras]));
+    }
+
+    /// <summary>Bug: the response had only one of the hosts, and none of them beside an IP address.</summary>
+    [Theory]
+    [InlineData("h1.example.org h2.example.org", nameof(RecordType.A), "192.0.2.1 192.0.2.2")]
+    [InlineData("h1.example.org h2.example.org", nameof(RecordType.Aaaa), "2001:db8::1 2001:db8::2")]
+    [InlineData("10.0.0.1 h2.example.org", nameof(RecordType.A), "10.0.0.1 192.0.2.2")]
+    [InlineData("10.0.0.1 h2.example.org", nameof(RecordType.Aaaa), "2001:db8::2")]
+    [InlineData("192.0.2.1 h1.example.org", nameof(RecordType.A), "192.0.2.1")]
+    [InlineData("h1.example.org missing.example.org", nameof(RecordType.A), "192.0.2.1")]
+    [InlineData("h1.example.org other.node.consul", nameof(RecordType.A), "10.0.0.7 192.0.2.1")]
+    public async Task Service_gets_the_addresses_of_all_its_hosts(string hosts, string type, string expected)
+    {
+        await using var recursor = new StubRecursor(static query => [ResolveNumberedHost(query)]);
+        _catalog.AddNode("other", "10.0.0.7");
+        foreach (var (index, host) in hosts.Split(' ').Index())
+        {
+            _catalog.Add($"n{index}", host, "web", 80);
+        }
+
+        foreach (var link in (IServerLink[])[_catalog, new DelayedLink(_catalog)])
+        {
+            _link = link;
+            var response = Decoded.Read(await AskAsync("web.service.consul", Enum.Parse<RecordType>(type), recursor));
+
+            Assert.Equal(expected, ListData(response.Answers));
+            Assert.All(
+                response.Answers,
+                static it => Assert.StartsWith("web.service.consul. 0 A", it, StringComparison.Ordinal)
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Service_with_an_IP_address_does_not_wait_for_a_silent_recursor()
+    {
+        await using var silent = new StubRecursor(static _ => []);
         _catalog.Add("a", "10.0.0.1", "mixed", 80);
         _catalog.Add("b", "b.example.org", "mixed", 80);
-        _link = new DelayedLink(_catalog);
 
-        var response = Decoded.Read(await AskAsync("mixed.service.consul", RecordType.A, recursor));
+        var asking = AskAsync("mixed.service.consul", RecordType.A, silent);
+        _clock.Advance(RecursorTimeout / 2);
 
-        Assert.EndsWith("10.0.0.1", Assert.Single(response.Answers), StringComparison.Ordinal);
-        Assert.Empty(recursor.Questions);
+        Assert.Equal("10.0.0.1", ListData(Decoded.Read(await asking).Answers));
     }
 
     [Fact]
@@ -205,6 +252,42 @@ public sealed class RecursorTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(waiting));
     }
 
+    /// <summary>Gives the host <c>hN</c> the addresses 192.0.2.N and 2001:db8::N. Other hosts do not exist.</summary>
+    private static byte[] ResolveNumberedHost(byte[] query)
+    {
+        if (query[13] != 'h')
+        {
+            return Reply.Empty(query, ResponseCode.NameError);
+        }
+
+        var (number, type) = ((char)query[14], query[^3]);
+        var address = IPAddress
+            .Parse(type == (byte)RecordType.A ? $"192.0.2.{number}" : $"2001:db8::{number}")
+            .GetAddressBytes();
+        byte[] reply =
+        [
+            .. Reply.Empty(query, ResponseCode.NoError),
+            0xC0,
+            12,
+            0,
+            type,
+            0,
+            1,
+            0,
+            0,
+            0,
+            60,
+            0,
+            (byte)address.Length,
+            .. address,
+        ];
+        reply[7] = 1;
+        return reply;
+    }
+
+    private static string ListData(IReadOnlyList<string> records) =>
+        string.Join(' ', records.Select(static it => it.Split(' ')[^1]).Order(StringComparer.Ordinal));
+
     private Task<byte[]> AskAsync(string name, RecordType type, StubRecursor recursor) =>
         AskAsync(Client.Query(name, type), Transport.Udp, recursor.Address);
 
@@ -217,7 +300,7 @@ public sealed class RecursorTests
             _link ?? _catalog,
             _recursors,
             metrics,
-            TimeProvider.System,
+            _clock,
             new Random(_seed)
         );
         var response = new byte[65535];
