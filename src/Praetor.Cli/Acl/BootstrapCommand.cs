@@ -10,6 +10,8 @@ internal sealed class BootstrapCommand : AclCommand
 
     public BootstrapCommand() => _format = new(Flags, metaHelp: null);
 
+    protected override bool CreatesToken => true;
+
     protected override string Usage => "praetor acl bootstrap [options] [FILE|-]";
 
     protected override string Description =>

@@ -25,7 +25,12 @@ internal sealed class IntentionCreateCommand : ApiCommand
     {
         _allow = Flags.AddBool("allow", false, "Allows the connections, which is the default.");
         _deny = Flags.AddBool("deny", false, "Denies the connections.");
-        _file = Flags.AddBool("file", false, "Treats each argument as a JSON file that contains one intention.");
+        _file = Flags.AddBool(
+            "file",
+            false,
+            "Treats each argument as a JSON file that contains one intention. The flags -allow, "
+                + "-deny and -meta apply to each file."
+        );
         _replace = Flags.AddBool(
             "replace",
             false,
@@ -33,6 +38,15 @@ internal sealed class IntentionCreateCommand : ApiCommand
         );
         _meta = Flags.AddMap("meta", "Metadata of the intention, as key=value. May be given several times.");
     }
+
+    /// <summary>The action that a flag selects, or empty if no flag does.</summary>
+    private string ChosenAction =>
+        (_deny.Value, _allow.Value) switch
+        {
+            (true, _) => "deny",
+            (_, true) => "allow",
+            _ => "",
+        };
 
     protected override string Usage => "praetor intention create [options] SRC DST | -file FILE...";
 
@@ -56,6 +70,11 @@ internal sealed class IntentionCreateCommand : ApiCommand
         if (_allow.Value && _deny.Value)
         {
             return Fail(context, "Only one of -allow or -deny may be specified.");
+        }
+
+        if (_allow is { IsSet: true, Value: false } && !_deny.Value)
+        {
+            return Fail(context, "-allow=false does not deny the connections. Pass -deny instead.");
         }
 
         // All files are read before the first intention is written.
@@ -118,7 +137,7 @@ internal sealed class IntentionCreateCommand : ApiCommand
             text.Split('/', 2) is [var space, var name] ? (space, name) : ("", text);
     }
 
-    private static async Task<string?> AddFilesAsync(
+    private async Task<string?> AddFilesAsync(
         List<Intention> intentions,
         IReadOnlyList<string> paths,
         CancellationToken cancellationToken
@@ -143,10 +162,29 @@ internal sealed class IntentionCreateCommand : ApiCommand
             {
                 return $"cannot create L7 intention from file {GoQuote.Quote(path)} using this CLI; use 'consul config write' instead";
             }
+
+            var (read, action) = (intentions[^1], ChosenAction);
+            if (action.Length > 0 && read.Action.Length > 0 && read.Action != action)
+            {
+                return $"the file {GoQuote.Quote(path)} has the action {GoQuote.Quote(read.Action)}, "
+                    + $"which contradicts -{action}. "
+                    + "Change the file, or omit the flag";
+            }
+
+            intentions[^1] = read with
+            {
+                Action = action.Length > 0 ? action : read.Action,
+                Meta = MergeMeta(read.Meta),
+            };
         }
 
         return null;
     }
+
+    private IReadOnlyDictionary<string, string>? MergeMeta(IReadOnlyDictionary<string, string>? inFile) =>
+        _meta.IsSet
+            ? WireMap.From([.. inFile?.Where(it => !_meta.Value.ContainsKey(it.Key)) ?? [], .. _meta.Value])
+            : inFile;
 
     private async Task<int> WriteAsync(
         CommandContext context,

@@ -41,6 +41,8 @@ internal sealed class LoginCommand : ApiCommand
         _aws = new AwsFlags(Flags);
     }
 
+    protected override bool CreatesToken => true;
+
     protected override string Usage => "praetor login [options]";
 
     protected override string Description =>

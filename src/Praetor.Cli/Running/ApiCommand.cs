@@ -14,6 +14,12 @@ public abstract class ApiCommand : Command
     protected ReadOptions Reading => _http.Reading;
 
     /// <summary>
+    /// Whether the command gets a token without having one. It then ignores the token file, which a script may have
+    /// created to receive that token.
+    /// </summary>
+    protected virtual bool CreatesToken => false;
+
+    /// <summary>
     /// Connects to the agent and runs the request. If it fails, prints the error after the given text.
     /// </summary>
     /// <param name="failure">The text before the error of a failed request: <c>Error retrieving members</c>.</param>
@@ -22,7 +28,7 @@ public abstract class ApiCommand : Command
         ApiClient client;
         try
         {
-            client = _http.Connect(context);
+            client = _http.Connect(context, tokenFile: CreatesToken ? "" : null);
         }
         catch (ApiException unusable)
         {

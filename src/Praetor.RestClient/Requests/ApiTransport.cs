@@ -26,7 +26,7 @@ public sealed class ApiTransport : IDisposable
         _settings = settings;
         // The order of these steps determines which error is reported first.
         _address = AgentAddress.Parse(settings.Address, settings.UseTls);
-        _token = new TokenSource(settings.Token, () => ReadTokenFile(settings), TimeProvider.System);
+        _token = new TokenSource(() => ReadToken(settings), TimeProvider.System);
         var mayUseTls = _address.Scheme == "https" || settings.FollowsStandby;
         var tls = handler is null && mayUseTls ? TlsOptions.Load(settings.Tls) : TlsClient.Default;
         // There is no timeout, because blocking queries take minutes.
@@ -234,16 +234,26 @@ public sealed class ApiTransport : IDisposable
         return handler;
     }
 
-    private static string ReadTokenFile(ClientSettings settings)
+    /// <summary>
+    /// An empty file is an error. Its requests would otherwise use another token, which may have more permissions, or
+    /// would succeed with empty lists. A file is also empty while it is being rewritten.
+    /// </summary>
+    private static string ReadToken(ClientSettings settings)
     {
         if (settings.TokenFile.Length == 0)
         {
-            return "";
+            return settings.Token;
         }
 
         try
         {
-            return HostFile.ReadAllText(settings.TokenFile).Trim();
+            return HostFile.ReadAllText(settings.TokenFile).Trim() is { Length: > 0 } token
+                ? token
+                : throw new ApiException(
+                    $"Error loading token file {settings.TokenFile} : the file is empty. Write "
+                        + "an ACL token to the file, "
+                        + "or do not name a token file"
+                );
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -3,16 +3,15 @@ namespace Praetor.RestClient.Requests;
 /// <summary>
 /// Holds a client's ACL token, and reads the token file again on request. This class is thread-safe.
 /// </summary>
-/// <param name="fallback">The token to use if the file is empty at the start.</param>
-/// <param name="readFile">Returns the token in the file, or throws <see cref="ApiException"/>. It may block.</param>
+/// <param name="readFile">Returns the current token, or throws <see cref="ApiException"/>. It may block.</param>
 /// <param name="time">The clock for the timeout of a reload.</param>
-internal sealed class TokenSource(string fallback, Func<string> readFile, TimeProvider time)
+internal sealed class TokenSource(Func<string> readFile, TimeProvider time)
 {
     // Only a hanging file system takes this long. The first read has no timeout, because the file may be a pipe from a
     // program that prompts for a password.
     private static readonly TimeSpan ReloadMax = TimeSpan.FromSeconds(10);
 
-    private volatile string _current = readFile() is { Length: > 0 } token ? token : fallback;
+    private volatile string _current = readFile();
 
     // Guards the field below.
     private readonly Lock _gate = new();
@@ -30,7 +29,7 @@ internal sealed class TokenSource(string fallback, Func<string> readFile, TimePr
         }
         catch (Exception failure) when (failure is ApiException or TimeoutException)
         {
-            // The file may have been removed on purpose after the start. The caller reports the agent's denial.
+            // The file may be empty during a rewrite, or removed on purpose. The caller reports the agent's denial.
         }
 
         return _current != denied;
@@ -55,12 +54,5 @@ internal sealed class TokenSource(string fallback, Func<string> readFile, TimePr
         }
     }
 
-    private void Reload()
-    {
-        // The file is empty while it is being rewritten. Without a token, reads would succeed with empty lists.
-        if (readFile() is { Length: > 0 } rotated)
-        {
-            _current = rotated;
-        }
-    }
+    private void Reload() => _current = readFile();
 }

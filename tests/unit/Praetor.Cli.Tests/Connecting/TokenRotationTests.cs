@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Cli.Tests.Running;
 using Praetor.RestClient;
 using Praetor.RestClient.Requests;
 using Praetor.TestKit.Clocks;
@@ -46,13 +47,44 @@ public sealed class TokenRotationTests : IDisposable
         Assert.Equal(sent, string.Join(' ', agent.Tokens));
     }
 
+    /// <summary>Bug: the command used the token of the environment instead.</summary>
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(" \r\n", true)]
+    [InlineData("", false)]
+    public async Task Empty_token_file_is_an_error(string content, bool isFlag)
+    {
+        await File.WriteAllTextAsync(_file, content, Stopping);
+        var environment = new Dictionary<string, string>
+        {
+            ["CONSUL_HTTP_TOKEN"] = "management",
+            ["CONSUL_HTTP_TOKEN_FILE"] = isFlag ? "" : _file,
+        };
+
+        var run = await CliRun.RunAsync(["kv", "delete", $"-token-file={(isFlag ? _file : "")}", "a"], [], environment);
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Contains($"{_file} : the file is empty", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Command_that_creates_a_token_ignores_an_empty_token_file()
+    {
+        var run = await CliRun.RunAsync(
+            ["acl", "bootstrap", "-token-file", _file],
+            [new("PUT /v1/acl/bootstrap", HttpStatusCode.OK, "{}")]
+        );
+
+        Assert.Equal((0, ""), (run.Exit, run.Error));
+    }
+
     [Fact]
     public async Task Reloading_a_hanging_token_file_times_out()
     {
         var clock = new TimerClock();
         using var responds = new ManualResetEventSlim();
         var reads = 0;
-        var source = new TokenSource("", () => reads++ > 0 && responds.Wait(Timeout.Infinite) ? "new" : "old", clock);
+        var source = new TokenSource(() => reads++ > 0 && responds.Wait(Timeout.Infinite) ? "new" : "old", clock);
 
         var replacing = source.TryReplaceAsync("old", Stopping);
         clock.Advance(TimeSpan.FromSeconds(10));
