@@ -18,6 +18,24 @@ public static class HostFile
 
     public static FileStream OpenRead(string path) => File.OpenRead(HostPath.ResolveParents(path));
 
+    /// <summary>
+    /// Creates a directory and its missing parents with the mode, less the umask. .NET would give the parents the mode
+    /// 0777.
+    /// </summary>
+    public static void CreateDirectory(string path, UnixFileMode mode)
+    {
+        var directory = new DirectoryInfo(HostPath.ResolveParents(path));
+        if (OperatingSystem.IsWindows())
+        {
+            directory.Create();
+        }
+        else if (directory is { Exists: false, Parent: { } parent })
+        {
+            CreateDirectory(parent.FullName, mode);
+            Directory.CreateDirectory(directory.FullName, mode);
+        }
+    }
+
     public static FileStream Open(string path, FileStreamOptions options) =>
         new(HostPath.ResolveParents(path), options);
 

@@ -1,4 +1,6 @@
 using System.Text;
+using Praetor.Files;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Completion;
 
@@ -18,9 +20,10 @@ internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
         var missing = lines.Select(Encoded).Where(line => !present.Contains(line)).ToList();
         if (missing.Count > 0)
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(path) ?? "");
+            HostFile.CreateDirectory(Path.GetDirectoryName(path) ?? "", FileModes.PublicDirectory);
             var start = text.Length == 0 || text.EndsWith('\n') ? "" : "\n";
-            File.AppendAllText(path, $"{start}{string.Join('\n', missing)}\n", Bytes);
+            using var file = new StreamWriter(path, Bytes, FileModes.ForWriting(FileMode.Append, FileModes.Public));
+            file.Write($"{start}{string.Join('\n', missing)}\n");
         }
     }
 

@@ -1,4 +1,6 @@
 using System.Globalization;
+using Praetor.Files;
+using Praetor.Foundation.Storage;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Debugging;
@@ -70,7 +72,7 @@ internal sealed class DebugCapture(
 
         var name = number.ToString(CultureInfo.InvariantCulture);
         report($"Beginning capture interval {time.GetUtcNow():yyyy-MM-dd HH:mm:ss} UTC ({name})");
-        Directory.CreateDirectory(Path.Combine(directory, name));
+        HostFile.CreateDirectory(Path.Combine(directory, name), FileModes.PrivateDirectory);
         await RecordAsync("pprof", Path.Combine(name, "heap.prof"), "/debug/pprof/heap", cancellationToken);
         await RecordAsync("pprof", Path.Combine(name, "goroutine.prof"), "/debug/pprof/goroutine", cancellationToken);
     }
@@ -97,7 +99,7 @@ internal sealed class DebugCapture(
         var whole = Path.Combine(directory, file);
         try
         {
-            await using var stream = new FileStream(whole, FileMode.CreateNew);
+            await using var stream = HostFile.Open(whole, FileModes.ForWriting(FileMode.CreateNew, FileModes.Private));
             await client.Debug.CopyAsync(path, stream, ended);
         }
         catch (ApiException broken) when (new FileInfo(whole).Length > 0)

@@ -5,6 +5,7 @@ using System.Text.Json;
 using Praetor.Cli.Running;
 using Praetor.Files;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.RestClient;
 
@@ -167,7 +168,7 @@ internal sealed class DebugCommand : ApiCommand
             Report($"            Output: '{(_archive.Value ? GetArchivePath(directoryPath) : directoryPath)}'");
             Report($"           Capture: '{string.Join(", ", targets)}'");
             directoryPath = HostPath.ResolveParents(directoryPath);
-            Directory.CreateDirectory(directoryPath);
+            HostFile.CreateDirectory(directoryPath, FileModes.PrivateDirectory);
             var capture = new DebugCapture(client, directoryPath, targets, context.Clock, Report);
             await capture.RecordClusterDetailsAsync(ended.Token);
             if (_since.Value.Length > 0)
@@ -211,7 +212,10 @@ internal sealed class DebugCommand : ApiCommand
     /// <summary>Writes <c>index.json</c>, which describes the capture.</summary>
     private void WriteIndex(string directoryPath, string version, IReadOnlyList<string> targets)
     {
-        using var file = File.Create(Path.Combine(directoryPath, "index.json"));
+        using var file = HostFile.Open(
+            Path.Combine(directoryPath, "index.json"),
+            FileModes.ForWriting(FileMode.Create, FileModes.Private)
+        );
         using var json = new Utf8JsonWriter(file, new JsonWriterOptions { Indented = true });
         json.WriteStartObject();
         json.WriteNumber("Version", 1);
@@ -230,7 +234,12 @@ internal sealed class DebugCommand : ApiCommand
 
     private static async Task ArchiveAsync(string directoryPath, CancellationToken cancellationToken)
     {
-        await using (var file = new FileStream(GetArchivePath(directoryPath), FileMode.CreateNew))
+        await using (
+            var file = HostFile.Open(
+                GetArchivePath(directoryPath),
+                FileModes.ForWriting(FileMode.CreateNew, FileModes.Private)
+            )
+        )
         await using (var compressed = new GZipStream(file, CompressionLevel.Optimal))
         {
             await TarFile.CreateFromDirectoryAsync(

@@ -19,7 +19,7 @@ internal static class WholeFile
         RejectSpecialFile(new FileInfo(path));
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         var temporary = new FileInfo($"{path}.{Path.GetRandomFileName()}");
-        temporary.Directory?.Create();
+        HostFile.CreateDirectory(temporary.DirectoryName ?? ".", FileModes.PublicDirectory);
         try
         {
             using (var file = temporary.Open(options.WithMode(FileModes.Private)))

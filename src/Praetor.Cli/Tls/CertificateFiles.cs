@@ -9,10 +9,6 @@ namespace Praetor.Cli.Tls;
 /// <param name="Key">The path of the key, which only its owner can read.</param>
 internal sealed record CertificateFiles(string Certificate, string Key)
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const UnixFileMode Everybody =
-        OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
-
     /// <summary>The first of the two files that exists; null if neither does.</summary>
     public string? Existing =>
         File.Exists(Certificate) ? Certificate
@@ -26,8 +22,8 @@ internal sealed record CertificateFiles(string Certificate, string Key)
     {
         using var key =
             certificate.GetECDsaPrivateKey() ?? throw new CryptographicException("the certificate has no ECDSA key"); // This program makes no other.
-        WriteNew(Certificate, certificate.ExportCertificatePem(), Everybody);
-        WriteNew(Key, key.ExportECPrivateKeyPem(), OwnerOnly);
+        WriteNew(Certificate, certificate.ExportCertificatePem(), FileModes.Public);
+        WriteNew(Key, key.ExportECPrivateKeyPem(), FileModes.Private);
     }
 
     /// <param name="path">The new file.</param>
@@ -35,8 +31,7 @@ internal sealed record CertificateFiles(string Certificate, string Key)
     /// <param name="mode">The file mode, before the umask is applied.</param>
     private static void WriteNew(string path, string pem, UnixFileMode mode)
     {
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        using var writer = new StreamWriter(path, options.WithMode(mode));
+        using var writer = new StreamWriter(path, FileModes.ForWriting(FileMode.CreateNew, mode));
         writer.Write(pem + "\n");
     }
 }

@@ -84,7 +84,7 @@ public sealed class LogFile : IDisposable
         {
             if (_settings.CreatesDirectory)
             {
-                Directory.CreateDirectory(GetParent(_current));
+                HostFile.CreateDirectory(GetParent(_current), FileModes.PublicDirectory);
             }
 
             var options = new FileStreamOptions

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Praetor.Files;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Platform.Processes;
 
@@ -15,7 +16,8 @@ public sealed class ProcessIdFile : IDisposable
         try
         {
             _path = HostPath.ResolveParents(path);
-            File.WriteAllText(_path, Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
+            using var file = new StreamWriter(_path, FileModes.ForWriting(FileMode.Create, FileModes.Public));
+            file.Write(Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -229,11 +229,11 @@ internal abstract class SetUpCommand : Command
                     and var main
             )
             {
-                await File.WriteAllTextAsync(
+                await using var file = new StreamWriter(
                     main.FullName,
-                    "# praetor.hcl has the settings of the cluster.\n",
-                    cancellationToken
+                    FileModes.ForWriting(FileMode.Create, FileModes.Public)
                 );
+                await file.WriteAsync("# praetor.hcl has the settings of the cluster.\n".AsMemory(), cancellationToken);
             }
 
             return (int)result;
