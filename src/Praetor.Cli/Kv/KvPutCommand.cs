@@ -102,7 +102,7 @@ internal sealed class KvPutCommand : ApiCommand
             ModifyIndex = _modifyIndex.Value,
             Flags = _flags.Value,
             Session = _session.Value,
-            Value = _base64.Value ? Decode(context, value) : value,
+            Value = _base64.Value ? Decode(value) : value,
         };
         return await RequestAsync(
             context,
@@ -121,7 +121,8 @@ internal sealed class KvPutCommand : ApiCommand
                 if (isExact && exit == ExitCodes.Success)
                 {
                     context.Error.WriteLine(
-                        $"Warning: A URL cannot name the key {GoQuote.Quote(entry.Key.Span)}, so templates and most clients cannot read it."
+                        $"Warning: A URL cannot name the key {GoQuote.Quote(entry.Key.Span)}, so templates and "
+                            + "most clients cannot read it."
                     );
                 }
 
@@ -150,11 +151,7 @@ internal sealed class KvPutCommand : ApiCommand
         return PutAsync(context, kv, entry, cancellationToken);
     }
 
-    /// <summary>
-    /// If the value is not valid base64, this prints an error and returns an empty value, which is then written, as in
-    /// Consul.
-    /// </summary>
-    private static byte[] Decode(CommandContext context, byte[] text)
+    private static byte[] Decode(byte[] text)
     {
         try
         {
@@ -162,8 +159,10 @@ internal sealed class KvPutCommand : ApiCommand
         }
         catch (JsonFormatException corrupt)
         {
-            context.Error.WriteFailure($"Error! Cannot base 64 decode data: {corrupt.Message}");
-            return [];
+            throw new CommandException(
+                $"Error! Cannot base 64 decode data: {corrupt.Message}. Nothing was written. Correct "
+                    + "the data, or omit -base64"
+            );
         }
     }
 

@@ -24,6 +24,18 @@ public sealed class KvBytesTests
         Assert.Empty(agent.Surprises);
     }
 
+    /// <summary>Bug: the command erased the key's value, and exited with 0.</summary>
+    [Theory]
+    [InlineData("-flags=1", "!!")]
+    [InlineData("-cas", "YQ")]
+    public async Task Invalid_base64_writes_nothing(string flag, string data)
+    {
+        var run = await CliRun.RunAsync(["kv", "put", "-base64", flag, "a", data]);
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Equal(1, run.Exit);
+    }
+
     [Fact]
     public async Task Binary_key_is_escaped_byte_by_byte()
     {
