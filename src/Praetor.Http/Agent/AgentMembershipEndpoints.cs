@@ -85,8 +85,8 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
         var name = exchange.PathRestText();
         var isKnown = await agent.Agent.Pools.ForceLeaveAsync(
             name,
-            exchange.Query.Has("prune"),
-            exchange.Query.Has("wan"),
+            exchange.Query.IsOn("prune"),
+            exchange.Query.IsOn("wan"),
             agent.Datacenter,
             exchange.Aborted
         );

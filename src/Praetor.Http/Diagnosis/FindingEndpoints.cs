@@ -30,7 +30,7 @@ internal sealed class FindingEndpoints(ApiAgent agent)
         {
             Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
-            AllowStale = exchange.Query.Has("stale"),
+            AllowStale = exchange.Query.IsOn("stale"),
         };
         var result = await FindingSurvey.RunAsync(agent.Agent, request, permissions, exchange.Aborted);
         await (

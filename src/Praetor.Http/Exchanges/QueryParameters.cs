@@ -54,6 +54,12 @@ internal sealed class QueryParameters
     /// <summary>Whether the parameter is present, with or without a value.</summary>
     public bool Has(string name) => Find(name) >= 0;
 
+    /// <summary>
+    /// Whether the parameter is present, and its value is not a word for false. Use this for a flag that does harm if
+    /// it is on by mistake.
+    /// </summary>
+    public bool IsOn(string name) => Has(name) && Get(name) is not ("0" or "f" or "F" or "false" or "False" or "FALSE");
+
     /// <summary>The parameter's first value; empty when it isn't there.</summary>
     public string Get(string name) => Find(name) is var at && at >= 0 ? _parameters[at].Value : "";
 

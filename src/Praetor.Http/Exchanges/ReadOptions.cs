@@ -44,9 +44,9 @@ internal readonly record struct ReadOptions
         {
             Datacenter = GetDatacenter(query, localDatacenter),
             Token = exchange.Token,
-            Stale = query.Has("stale"),
+            Stale = query.IsOn("stale"),
             Consistent = query.Has("consistent"),
-            Cached = query.Has("cached"),
+            Cached = query.IsOn("cached"),
             Filter = query.Get("filter"),
         };
         if (!TryReadStaleMax(query, ref options, out rejection))

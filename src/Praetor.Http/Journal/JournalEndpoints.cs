@@ -19,7 +19,11 @@ internal sealed class JournalEndpoints(ApiAgent agent)
     public IEnumerable<Route> Routes =>
         [
             new Route("/v1/praetor/journal", ["GET"], ListAsync) { ConsulPaths = ListConsulPaths },
-            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync) { ConsulPaths = static _ => ["/v1/kv/"], IsExactName = static key => !key.StartsWith('/') },
+            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync)
+            {
+                ConsulPaths = static _ => ["/v1/kv/"],
+                IsExactName = static key => !key.StartsWith('/'),
+            },
             new Route(
                 "/v1/praetor/journal/prefixes",
                 ["GET", "PUT"],
@@ -94,7 +98,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
             Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Key = exchange.PathRest,
-            Recurse = exchange.Query.Has("recurse"),
+            Recurse = exchange.Query.IsOn("recurse"),
         };
         return request is { Key.IsEmpty: true, Recurse: false }
             ? exchange.RespondBadRequestAsync("Missing key name")

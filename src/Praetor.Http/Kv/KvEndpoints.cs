@@ -182,7 +182,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         var entry = new DirEntry { Key = exchange.PathRest };
-        if (query.Has("recurse"))
+        if (query.IsOn("recurse"))
         {
             return DeleteAsync(exchange, KvOp.DeleteTree, entry);
         }

@@ -21,7 +21,7 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
         {
             Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
-            AllowStale = exchange.Query.Has("stale"),
+            AllowStale = exchange.Query.IsOn("stale"),
             PraetorForce = exchange.Query.Get("force") == "true",
         };
         return exchange.Method == "GET"

@@ -1,0 +1,55 @@
+using Praetor.Model.Journal;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Xunit;
+
+namespace Praetor.Http.Tests.Requests;
+
+/// <summary>Parameters that Consul ignores, so that a request does something other than what it says.</summary>
+public sealed class StatedChoiceTests
+{
+    private const string Reached = "reached the server";
+
+    /// <summary>Bug: <c>?recurse=false</c> deleted every key with the prefix.</summary>
+    [Theory]
+    [InlineData("recurse", true)]
+    [InlineData("recurse=1", true)]
+    [InlineData("recurse=true", true)]
+    [InlineData("recurse=false", false)]
+    [InlineData("recurse=False", false)]
+    [InlineData("recurse=0", false)]
+    public async Task Deletion_is_recursive_unless_the_flag_is_false(string query, bool isRecursive)
+    {
+        await using var agent = await StartAsync();
+
+        await SendAsync(agent, $"DELETE kv/app?{query}");
+        await SendAsync(agent, $"DELETE praetor/journal/kv/app?{query}");
+
+        Assert.Equal(isRecursive ? KvOp.DeleteTree : KvOp.Delete, agent.Requests.OfType<KvsRequest>().Single().Op);
+        Assert.Equal(isRecursive, agent.Requests.OfType<JournalPurgeRequest>().Single().Recurse);
+    }
+
+    [Theory]
+    [InlineData("stale", true)]
+    [InlineData("stale=false", false)]
+    [InlineData("stale=false&cached=false&consistent", false)]
+    public async Task Read_is_stale_unless_the_flag_is_false(string query, bool isStale)
+    {
+        await using var agent = await StartAsync();
+
+        await SendAsync(agent, $"GET kv/app?{query}");
+
+        Assert.Equal(isStale, agent.Requests.OfType<QueryOptions>().Single().AllowStale);
+    }
+
+    private static Task<ScriptedAgent> StartAsync() => ScriptedAgent.StartAsync("", static _ => RpcError.Invalid(Reached));
+
+    private static async Task<string> SendAsync(ScriptedAgent agent, string call, string body = "")
+    {
+        var words = call.Split(' ');
+        using var request = new HttpRequestMessage(new HttpMethod(words[0]), "/v1/" + words[1]);
+        request.Content = new StringContent(body);
+        using var response = await agent.Client.SendAsync(request);
+        return await response.Content.ReadAsStringAsync();
+    }
+}
