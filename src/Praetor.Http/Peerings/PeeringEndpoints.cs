@@ -11,16 +11,27 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Peerings;
 
-/// <summary>Peerings: <c>/v1/peering/</c> and <c>/v1/peerings</c>. As in Consul, <c>?dc=</c> is ignored.</summary>
+/// <summary>Peerings: <c>/v1/peering/</c> and <c>/v1/peerings</c>.</summary>
 internal sealed class PeeringEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/peering/token", ["POST"], WithBody(GenerateTokenAsync)),
-            new Route("/v1/peering/establish", ["POST"], WithBody(EstablishAsync)),
-            new Route("/v1/peering/", ["GET", "DELETE"], OneAsync),
-            new Route("/v1/peerings", ["GET"], ListAsync),
+            new Route("/v1/peering/token", ["POST"], OnlyLocal(WithBody(GenerateTokenAsync))),
+            new Route("/v1/peering/establish", ["POST"], OnlyLocal(WithBody(EstablishAsync))),
+            new Route("/v1/peering/", ["GET", "DELETE"], OnlyLocal(OneAsync)),
+            new Route("/v1/peerings", ["GET"], OnlyLocal(ListAsync)),
         ];
+
+    /// <summary>The calls for peerings have no datacenter, so the servers cannot forward them.</summary>
+    private ApiHandler OnlyLocal(ApiHandler handler) =>
+        exchange =>
+            ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter) is var named
+            && NameCase.Same(named, agent.Datacenter)
+                ? handler(exchange)
+                : exchange.RespondBadRequestAsync(
+                    $"This agent manages only the peerings of the datacenter {GoQuote.Quote(agent.Datacenter)}. "
+                        + $"Send the request to an agent in {GoQuote.Quote(named)}, or omit ?dc"
+                );
 
     private async ValueTask GenerateTokenAsync(ApiExchange exchange, PeeringParameters body)
     {

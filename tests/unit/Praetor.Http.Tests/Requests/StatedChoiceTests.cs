@@ -42,6 +42,23 @@ public sealed class StatedChoiceTests
         Assert.Equal(isStale, agent.Requests.OfType<QueryOptions>().Single().AllowStale);
     }
 
+    /// <summary>Bug: a deletion for another datacenter deleted the local peering of that name.</summary>
+    [Theory]
+    [InlineData("DELETE peering/east")]
+    [InlineData("GET peering/east")]
+    [InlineData("GET peerings")]
+    [InlineData("POST peering/token")]
+    [InlineData("POST peering/establish")]
+    public async Task Peering_of_another_datacenter_is_rejected(string call)
+    {
+        const string Body = """{"PeerName":"east","PeeringToken":"t"}""";
+        await using var agent = await StartAsync();
+
+        Assert.Contains("an agent in \"dc2\"", await SendAsync(agent, call + "?dc=dc2", Body), StringComparison.Ordinal);
+        Assert.Equal(Reached, await SendAsync(agent, call + "?dc=dc1", Body));
+        Assert.Equal(Reached, await SendAsync(agent, call + "?dc=", Body));
+    }
+
     private static Task<ScriptedAgent> StartAsync() => ScriptedAgent.StartAsync("", static _ => RpcError.Invalid(Reached));
 
     private static async Task<string> SendAsync(ScriptedAgent agent, string call, string body = "")
