@@ -14,13 +14,14 @@ internal static class EnterpriseInput
     /// <param name="pattern">The pattern of the request's route.</param>
     public static string? Find(ApiExchange exchange, string pattern)
     {
-        var ofNamespace = Find(exchange, "ns", "X-Consul-Namespace", "Namespaces");
-        var ofPartition = Find(exchange, "partition", "X-Consul-Partition", "Partitions");
-        if ((ofNamespace ?? ofPartition) is null || IgnoresBoth(exchange.Method, pattern))
+        var isIgnored = IgnoresBoth(exchange.Method, pattern);
+        if (isIgnored && !ChangesRecordOfNamespace(exchange.Method, pattern))
         {
             return null;
         }
 
+        var ofNamespace = Find(exchange, "ns", "X-Consul-Namespace", "Namespaces", allowsDefault: isIgnored);
+        var ofPartition = Find(exchange, "partition", "X-Consul-Partition", "Partitions", allowsDefault: isIgnored);
         return IgnoresOnlyNamespace(pattern) ? ofPartition : ofNamespace ?? ofPartition;
     }
 
@@ -93,15 +94,43 @@ internal static class EnterpriseInput
                 or "/v1/peering/token"
                 or "/v1/peerings";
 
-    private static string? Find(ApiExchange exchange, string parameter, string header, string feature)
+    /// <summary>
+    /// Whether the name of a namespace or partition selects other records than those that Praetor has.
+    /// </summary>
+    public static bool IsForeign(string? name) =>
+        !string.IsNullOrEmpty(name) && !name.Equals("default", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>
+    /// Consul ignores the namespace of these writes, and changes the record of the default namespace instead. Clients
+    /// may therefore send <c>default</c>, but no other name.
+    /// </summary>
+    private static bool ChangesRecordOfNamespace(string method, string pattern) =>
+        method != "GET"
+        && pattern
+            is "/v1/config"
+                or "/v1/config/"
+                or "/v1/connect/intentions/"
+                or "/v1/txn"
+                or "/v1/agent/check/update/"
+                or "/v1/agent/service/maintenance/";
+
+    private static string? Find(
+        ApiExchange exchange,
+        string parameter,
+        string header,
+        string feature,
+        bool allowsDefault
+    )
     {
-        if (exchange.Query.Get(parameter).Length > 0)
+        if (IsRejected(exchange.Query.Get(parameter)))
         {
             return $"Invalid query parameter: \"{parameter}\" - {feature} are a Consul Enterprise feature";
         }
 
-        return exchange.RequestHeaders[header] is [{ Length: > 0 }, ..]
+        return exchange.RequestHeaders[header] is [var first, ..] && IsRejected(first)
             ? $"Invalid header: \"{header}\" - {feature} are a Consul Enterprise feature"
             : null;
+
+        bool IsRejected(string? name) => allowsDefault ? IsForeign(name) : !string.IsNullOrEmpty(name);
     }
 }

@@ -75,6 +75,19 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
+        if (
+            sent.Any(static it =>
+                EnterpriseInput.IsForeign(it.KV?.Namespace) || EnterpriseInput.IsForeign(it.KV?.Partition)
+            )
+        )
+        {
+            await exchange.RespondBadRequestAsync(
+                "Namespaces and partitions are a Consul Enterprise feature. Omit Namespace and "
+                    + "Partition from the KV operations"
+            );
+            return;
+        }
+
         IReadOnlyList<TxnOp> operations = [.. sent.Select(ToOperation).OfType<TxnOp>()];
         if (operations.Select(ValidateTtl).FirstOrDefault(static it => it is not null) is { } fault)
         {

@@ -54,12 +54,41 @@ public sealed class StatedChoiceTests
         const string Body = """{"PeerName":"east","PeeringToken":"t"}""";
         await using var agent = await StartAsync();
 
-        Assert.Contains("an agent in \"dc2\"", await SendAsync(agent, call + "?dc=dc2", Body), StringComparison.Ordinal);
+        Assert.Contains(
+            "an agent in \"dc2\"",
+            await SendAsync(agent, call + "?dc=dc2", Body),
+            StringComparison.Ordinal
+        );
         Assert.Equal(Reached, await SendAsync(agent, call + "?dc=dc1", Body));
         Assert.Equal(Reached, await SendAsync(agent, call + "?dc=", Body));
     }
 
-    private static Task<ScriptedAgent> StartAsync() => ScriptedAgent.StartAsync("", static _ => RpcError.Invalid(Reached));
+    /// <summary>Bug: a write for another namespace changed or deleted the record of the default namespace.</summary>
+    [Theory]
+    [InlineData("DELETE config/service-defaults/web?ns=NAME", "")]
+    [InlineData("DELETE config/service-defaults/web?partition=NAME", "")]
+    [InlineData("DELETE connect/intentions/1?ns=NAME", "")]
+    [InlineData("PUT config?ns=NAME", """{"Kind":"service-defaults","Name":"web"}""")]
+    [InlineData("PUT txn?ns=NAME", """[{"KV":{"Verb":"delete-tree"}}]""")]
+    [InlineData("PUT txn", """[{"KV":{"Verb":"delete-tree","Namespace":"NAME"}}]""")]
+    [InlineData("PUT txn", """[{"KV":{"Verb":"delete-tree","Partition":"NAME"}}]""")]
+    public async Task Write_may_name_only_the_default_namespace(string call, string body)
+    {
+        await using var agent = await StartAsync();
+        Task<string> SendWithAsync(string name) =>
+            SendAsync(
+                agent,
+                call.Replace("NAME", name, StringComparison.Ordinal),
+                body.Replace("NAME", name, StringComparison.Ordinal)
+            );
+
+        Assert.Contains("Consul Enterprise feature", await SendWithAsync("team"), StringComparison.Ordinal);
+        Assert.Equal(Reached, await SendWithAsync("default"));
+        Assert.Equal(Reached, await SendWithAsync(""));
+    }
+
+    private static Task<ScriptedAgent> StartAsync() =>
+        ScriptedAgent.StartAsync("", static _ => RpcError.Invalid(Reached));
 
     private static async Task<string> SendAsync(ScriptedAgent agent, string call, string body = "")
     {
