@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
@@ -67,6 +68,14 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
+        if (FindMistypedDuration(body.Bytes) is { } field)
+        {
+            await exchange.RespondBadRequestAsync(
+                $"Error parsing autopilot config: {field} must be a duration, such as \"10s\""
+            );
+            return;
+        }
+
         var isConditional = exchange.Query.Has("cas");
         var condition = exchange.Query.Get("cas");
         var index = 0ul;
@@ -96,6 +105,40 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
                 ? exchange.RespondWithJsonAsync(isDone || !request.CompareAndSet)
                 : exchange.RespondWithErrorAsync(error)
         );
+    }
+
+    /// <summary>
+    /// The decoder of durations skips other JSON types, as Consul does for checks. Here, that would reset the setting.
+    /// </summary>
+    /// <param name="body">A body that has been decoded without an error.</param>
+    private static string? FindMistypedDuration(ReadOnlySpan<byte> body)
+    {
+        string[] durations =
+        [
+            nameof(AutopilotConfig.LastContactThreshold),
+            nameof(AutopilotConfig.ServerStabilizationTime),
+        ];
+        var reader = new Utf8JsonReader(
+            GoJsonGrammar.FirstValue(body),
+            new JsonReaderOptions { MaxDepth = GoJsonGrammar.MaxDepth }
+        );
+        var isObject = reader.Read() && reader.TokenType == JsonTokenType.StartObject;
+        while (isObject && reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
+        {
+            var name = Encoding.UTF8.GetString(reader.ValueSpan);
+            reader.Read();
+            if (
+                reader.TokenType is not (JsonTokenType.String or JsonTokenType.Number or JsonTokenType.Null)
+                && durations.Any(it => NameCase.Same(it, name))
+            )
+            {
+                return name;
+            }
+
+            reader.Skip();
+        }
+
+        return null;
     }
 
     private async ValueTask HealthAsync(ApiExchange exchange)
