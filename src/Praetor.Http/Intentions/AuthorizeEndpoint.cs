@@ -102,7 +102,7 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
         var deciding = IntentionSet.Deciding(intentions ?? [], caller.Service, target);
         return new ConnectAuthorizeResponse
         {
-            Authorized = IntentionSet.AllowsConnection(deciding, config.Acl.Settings.AllowsWithoutIntention),
+            Authorized = IntentionSet.AllowsWithoutJwt(deciding, config.Acl.Settings.AllowsWithoutIntention),
             Reason =
                 deciding is not null ? FormatReason(deciding)
                 : config.Acl.Settings.DefaultIntentionPolicy.Length > 0 ? "Default intention policy"
@@ -112,9 +112,16 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
 
     private static string FormatReason(Intention it)
     {
-        var (layer, decision) = it.Permissions is { Count: > 0 and var count }
-            ? ("L7", $"Permissions: {count}")
-            : ("L4", it.Action == "allow" ? "Action: ALLOW" : "Action: DENY");
+        var (layer, decision) = it switch
+        {
+            { Permissions.Count: > 0 and var count } => ("L7", $"Permissions: {count}"),
+            { Action: "allow", Jwt.Providers.Count: > 0 } => (
+                "L7",
+                "Requires a JWT, which only an HTTP proxy can verify"
+            ),
+            { Action: "allow" } => ("L4", "Action: ALLOW"),
+            _ => ("L4", "Action: DENY"),
+        };
         var id = it.ID.Length > 0 ? $"ID: {it.ID}, " : "";
         return $"Matched {layer} intention: {it.SourceNS}/{it.SourceName} => {it.DestinationNS}/{it.DestinationName} ({id}Precedence: {it.Precedence}, {decision})";
     }

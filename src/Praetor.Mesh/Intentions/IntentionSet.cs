@@ -162,4 +162,10 @@ public static class IntentionSet
     /// <param name="byDefault">Whether a connection is allowed if no intention matches.</param>
     public static bool AllowsConnection(Intention? deciding, bool byDefault) =>
         deciding is null ? byDefault : deciding is { Action: "allow", Permissions: not { Count: > 0 } };
+
+    /// <summary>
+    /// The decision for a client that sees no requests, and therefore cannot verify a JSON Web Token (JWT).
+    /// </summary>
+    public static bool AllowsWithoutJwt(Intention? deciding, bool byDefault) =>
+        AllowsConnection(deciding, byDefault) && deciding is not { Jwt.Providers.Count: > 0 };
 }

@@ -309,7 +309,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         var deciding = IntentionSet.Deciding(reply.Intentions ?? [], check.SourceName, check.DestinationName);
         return new IntentionCheckResponse
         {
-            Allowed = IntentionSet.AllowsConnection(deciding, settings.Acl.AllowsWithoutIntention),
+            Allowed = IntentionSet.AllowsWithoutJwt(deciding, settings.Acl.AllowsWithoutIntention),
         };
     }
 

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Text;
+using Praetor.Model.Json;
 using Praetor.Model.Mesh;
 using Xunit;
 
@@ -32,6 +34,36 @@ public sealed class AuthorizeEndpointTests
         using var response = await AuthorizeAsync(agent, partition);
         Assert.Equal(expected, (await response.Content.ReadAsStringAsync()).Trim());
         Assert.False(response.Headers.Contains("X-Cache"));
+    }
+
+    /// <summary>Bug: the endpoint allowed the connection without verifying the required JWT.</summary>
+    [Theory]
+    [InlineData("""{"Providers":[{"Name":"sso"}]}""", false)]
+    [InlineData("""{"Providers":[]}""", true)]
+    [InlineData("null", true)]
+    public async Task Intention_that_requires_a_JWT_denies_the_connection(string jwt, bool isAllowed)
+    {
+        var intention = GoJson.Decode<Intention>(
+            Encoding.UTF8.GetBytes($$"""{"SourceName":"web","DestinationName":"db","Action":"allow","JWT":{{jwt}} }""")
+        );
+        await using var agent = await ScriptedAgent.StartAsync(
+            NoCache,
+            _ => new IndexedIntentionMatches
+            {
+                Matches =
+                [
+                    [intention],
+                ],
+            }
+        );
+
+        using var response = await AuthorizeAsync(agent, "");
+
+        var decision = GoJson.Decode<ConnectAuthorizeResponse>(await response.Content.ReadAsByteArrayAsync());
+        Assert.Equal(
+            (isAllowed, !isAllowed),
+            (decision.Authorized, decision.Reason.Contains("JWT", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
