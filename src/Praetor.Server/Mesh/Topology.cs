@@ -27,6 +27,9 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
     private readonly EntrySet _entries = view.EntrySet(watch).Value;
     private ulong _index = view.IntentionsIndex;
 
+    /// <summary>The local datacenter, which an upstream may name.</summary>
+    public string Datacenter { get; init; } = "";
+
     /// <summary>The names that intentions allow the service to call.</summary>
     /// <param name="areDestinations">True to list destinations outside the catalog instead of services.</param>
     public Indexed<IReadOnlyList<string>> AllowedUpstreams(bool areDestinations)
@@ -119,12 +122,17 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
     private static bool NeedsNoUpstreams(NodeService instance) =>
         instance.Connect.Native || instance.Proxy.Mode == CentralConfig.Transparent;
 
-    /// <summary>The calls that proxies, ingress gateways and the routes of api gateways declare.</summary>
+    /// <summary>
+    /// The calls to local services that proxies, ingress gateways and the routes of api gateways declare.
+    /// </summary>
     private List<(string From, string To)> Pairs(IEnumerable<NodeService> proxies) =>
         [
             .. from proxy in proxies
             from upstream in proxy.Proxy.Upstreams ?? []
             where upstream is { DestinationType: not "prepared_query", DestinationName: not ServiceIntentions.Wildcard }
+            where
+                upstream.DestinationPeer.Length == 0
+                && (upstream.Datacenter.Length == 0 || upstream.Datacenter == Datacenter)
             select (proxy.Proxy.DestinationServiceName, upstream.DestinationName),
             .. from link in Read(new GatewayLinks(view, watch).All())
             where link.GatewayKind == ConfigEntryKinds.IngressGateway

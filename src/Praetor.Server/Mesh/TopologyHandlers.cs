@@ -111,10 +111,10 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             caller,
             view => AuthorizeTopology(request, caller.Permissions, view),
             (view, watch, permissions) =>
-                new Topology(view, watch, request.ServiceName, settings.Acl.AllowsWithoutIntention).Neighbours(
-                    request.ServiceKind,
-                    permissions
-                ),
+                new Topology(view, watch, request.ServiceName, settings.Acl.AllowsWithoutIntention)
+                {
+                    Datacenter = settings.Datacenter,
+                }.Neighbours(request.ServiceKind, permissions),
             cancellationToken
         );
 

@@ -113,6 +113,30 @@ public sealed class TopologyTests : IAsyncLifetime
         );
     }
 
+    /// <summary>Bug: the local service of the same name was shown as the upstream.</summary>
+    [Theory]
+    [InlineData("", "", true)]
+    [InlineData("dc1", "", true)]
+    [InlineData("dc2", "", false)]
+    [InlineData("", "east", false)]
+    public async Task Upstream_in_another_cluster_is_no_client_of_the_local_service(string datacenter, string peer, bool isClient)
+    {
+        var caller = BuildProxy("caller");
+        await _server.AddAsync(
+            caller with
+            {
+                Proxy = caller.Proxy with
+                {
+                    Upstreams = [new() { DestinationName = "db", Datacenter = datacenter, DestinationPeer = peer, LocalBindPort = 1 }],
+                },
+            }
+        );
+
+        var db = await _server.CallAsync(TopologyMethods.ServiceTopology, new() { ServiceName = "db" });
+
+        Assert.Equal(isClient, db.ServiceTopology?.DownstreamSources?.Count > 0);
+    }
+
     [Fact]
     public async Task Subscriber_to_mesh_traffic_follows_the_links_and_instances_of_a_terminating_gateway()
     {
