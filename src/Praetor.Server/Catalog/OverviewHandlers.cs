@@ -8,14 +8,14 @@ namespace Praetor.Server.Catalog;
 
 /// <summary>
 /// Handles <c>Internal.CatalogOverview</c>. Counting reads the whole catalog, so the counts are refreshed at most once
-/// per interval. As in Consul, the counts are empty just after the server starts.
+/// per interval.
 /// </summary>
 internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     // Two requests may count at the same time; either result is recent enough.
-    private volatile Counted _last = new(new CatalogOverview(), time.GetTimestamp());
+    private volatile Counted? _last;
 
     public void AddTo(MethodTable table) => table.Add(CatalogMethods.Overview, ServedBy.Leader, OverviewAsync);
 
@@ -30,12 +30,14 @@ internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
 
     private CatalogOverview Recent()
     {
-        if (time.GetElapsedTime(_last.At) >= Interval)
+        var last = _last;
+        if (last is null || time.GetElapsedTime(last.At) >= Interval)
         {
-            _last = new Counted(Count(store.View()), time.GetTimestamp());
+            last = new Counted(Count(store.View()), time.GetTimestamp());
+            _last = last;
         }
 
-        return _last.Overview;
+        return last.Overview;
     }
 
     /// <summary>The status of a node or an instance depends only on its own checks.</summary>

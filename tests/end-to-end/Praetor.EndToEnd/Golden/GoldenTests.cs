@@ -10,8 +10,7 @@ namespace Praetor.EndToEnd.Golden;
 public sealed class GoldenTests
 {
     // What has to hold at every push, and what takes minutes more; all owners on demand, with
-    // `tests/recordings/golden/run.py --all`. The floor of "console" leaves out two steps that match only in the first
-    // ten seconds of a server (catalog-overview).
+    // `tests/recordings/golden/run.py --all`.
     private static readonly string[] Owners = Repository.IsFull
         ? ["store", "gossip", "discovery", "acl", "surface", "cluster", "console", "mesh"]
         : ["store", "gossip", "discovery", "acl"];

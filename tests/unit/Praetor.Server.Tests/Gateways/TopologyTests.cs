@@ -119,7 +119,11 @@ public sealed class TopologyTests : IAsyncLifetime
     [InlineData("dc1", "", true)]
     [InlineData("dc2", "", false)]
     [InlineData("", "east", false)]
-    public async Task Upstream_in_another_cluster_is_no_client_of_the_local_service(string datacenter, string peer, bool isClient)
+    public async Task Upstream_in_another_cluster_is_no_client_of_the_local_service(
+        string datacenter,
+        string peer,
+        bool isClient
+    )
     {
         var caller = BuildProxy("caller");
         await _server.AddAsync(
@@ -127,7 +131,16 @@ public sealed class TopologyTests : IAsyncLifetime
             {
                 Proxy = caller.Proxy with
                 {
-                    Upstreams = [new() { DestinationName = "db", Datacenter = datacenter, DestinationPeer = peer, LocalBindPort = 1 }],
+                    Upstreams =
+                    [
+                        new()
+                        {
+                            DestinationName = "db",
+                            Datacenter = datacenter,
+                            DestinationPeer = peer,
+                            LocalBindPort = 1,
+                        },
+                    ],
                 },
             }
         );
@@ -215,6 +228,17 @@ public sealed class TopologyTests : IAsyncLifetime
 
         Assert.Single(before.Nodes ?? []);
         Assert.Empty((await waiting.WaitAsync(TimeSpan.FromMinutes(1))).Nodes ?? []);
+    }
+
+    /// <summary>Bug: the overview was empty during the first ten seconds of a server.</summary>
+    [Fact]
+    public async Task First_overview_counts_the_catalog()
+    {
+        await _server.AddAsync(new() { Service = "db" });
+
+        var overview = await _server.CallAsync(CatalogMethods.Overview, new DCSpecificRequest());
+
+        Assert.Contains(overview.Services ?? [], static it => it.Name == "db");
     }
 
     [Fact]
