@@ -72,13 +72,12 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
                 return;
             }
 
-            all = reply.Services?.Keys.Where(static name => name != "consul") ?? [];
+            all = reply.Services?.Keys ?? [];
         }
 
-        if (
-            await AgentRequests.FilterAsync(exchange, filter, ResolvedExportedService.Resolve(entry, all)) is
-            { } matching
-        )
+        // The servers never export their own service, even if the config entry names it.
+        var exported = ResolvedExportedService.Resolve(entry, all).Where(static it => it.Service != "consul").ToList();
+        if (await AgentRequests.FilterAsync(exchange, filter, exported) is { } matching)
         {
             await exchange.RespondWithJsonListAsync(matching);
         }
