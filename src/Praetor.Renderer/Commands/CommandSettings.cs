@@ -62,6 +62,6 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
             ]
         );
 
-    /// <summary>The quoted words. Commands with equal texts run once in a pass.</summary>
+    /// <summary>The quoted words, for logs and errors.</summary>
     public override string ToString() => $"[{string.Join(' ', Words.Select(GoQuote.Quote))}]";
 }

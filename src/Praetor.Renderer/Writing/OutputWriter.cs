@@ -139,7 +139,7 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
     private async Task<List<string>> RunCommandsAsync(List<TemplateSettings> changed)
     {
         var errors = new List<string>();
-        foreach (var template in changed.DistinctBy(static it => it.Command?.ToString()))
+        foreach (var template in changed.DistinctBy(static it => it.Command?.FormatWithEnvironment()))
         {
             if (template.Command is { } command)
             {
