@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Json.Schema;
 using Microsoft.OpenApi;
@@ -97,15 +98,18 @@ public sealed class OpenApiTests
                 static JsonNode? (it) => new JsonObject { [it.Schema] = it.Body?.DeepClone() }
             )
         )
-        let result = Bodies.Evaluate(instance, new EvaluationOptions { OutputFormat = OutputFormat.Hierarchical })
+        let result = Bodies.Evaluate(
+            JsonElement.Parse(instance.ToJsonString()),
+            new EvaluationOptions { OutputFormat = OutputFormat.Hierarchical }
+        )
         from problem in FindProblems(result).Distinct()
         select problem;
 
     private static IEnumerable<string> FindProblems(EvaluationResults result) =>
         result.IsValid
             ? []
-            : result
-                .Details.SelectMany(FindProblems)
+            : (result.Details ?? [])
+                .SelectMany(FindProblems)
                 .DefaultIfEmpty($"{result.InstanceLocation}: {result.Errors?.Values.FirstOrDefault()}");
 
     /// <summary>
