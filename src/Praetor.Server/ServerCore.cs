@@ -63,17 +63,7 @@ internal sealed class ServerCore
         Limiter.Apply(settings.RequestLimits);
 
         // Reads.
-        Queries = new(
-            Store,
-            Raft,
-            Probe,
-            settings,
-            Time,
-            NewRandom(),
-            Logger<BlockingQuery>(),
-            Metrics.Queries,
-            leaving
-        );
+        Queries = CreateQueries();
         Jitter = new Jitter(NewRandom());
         StateWait = new StateWait(Raft, settings, Time, Jitter);
 
@@ -210,6 +200,9 @@ internal sealed class ServerCore
                 Meters = Seams.Meters,
             }
         );
+
+    private BlockingQuery CreateQueries() =>
+        new(Store, Raft, Probe, Settings, Time, NewRandom(), Logger<BlockingQuery>(), Metrics.Queries, Leaving);
 
     private TokenResolver CreateTokenResolver()
     {

@@ -38,7 +38,7 @@ internal sealed class ChoiceRules(bool enforcesAcls)
 
         // Rule 6: the correction. A cluster whose origin is unknown may be a copy.
         var larger = allowed.Where(it =>
-            it.Voters > seen.Voters && it.Cluster.Origin is not null && !it.Cluster.IsCopyOf(own.Cluster)
+            it.Voters > seen.Voters && it.Cluster.Origin is not null && !it.Cluster.HasSameOrigin(own.Cluster)
         );
         if (now < own.TrialEnd && FindBest(larger) is { } better)
         {
@@ -86,7 +86,7 @@ internal sealed class ChoiceRules(bool enforcesAcls)
     /// <summary>Rule 3. If several clusters qualify equally, agents could choose differently, so none qualifies.</summary>
     private static UsedCluster? FindTarget(UsedCluster own, bool isOwnAlive, List<SeenCluster> allowed)
     {
-        var copies = allowed.FindAll(it => it.Cluster.IsCopyOf(own));
+        var copies = allowed.FindAll(it => it.Cluster.HasSameOrigin(own));
         return (isOwnAlive || copies.Count > 0 ? copies : allowed) is [var only] ? only.Cluster : null;
     }
 
@@ -95,11 +95,11 @@ internal sealed class ChoiceRules(bool enforcesAcls)
         var (own, now) = (away.Own, away.SurveyedAt);
         var current = survey.Others.FirstOrDefault(it => it.HasLeader && it.Cluster.Id == away.Other.Id)?.Cluster;
         var other = current is null ? away.Other : current with { Origin = current.Origin ?? away.Other.Origin };
-        var isCopy = other.IsCopyOf(own.Cluster);
+        var isCopy = other.HasSameOrigin(own.Cluster);
 
         // Rule 2 protects the visited cluster too, except against a copy of the agent's own cluster.
         var hasFailed = current is null && now - away.LeaderSeenAt >= LeaderlessMax;
-        if (target is not null && (hasFailed || (!isCopy && target.IsCopyOf(own.Cluster))))
+        if (target is not null && (hasFailed || (!isCopy && target.HasSameOrigin(own.Cluster))))
         {
             return Visit(own, target, now);
         }
@@ -115,7 +115,7 @@ internal sealed class ChoiceRules(bool enforcesAcls)
 
     /// <summary>Uses a cluster that has a leader, and applies rule 5.</summary>
     private static ChoiceState Visit(OwnCluster own, UsedCluster other, TimeSpan now) =>
-        (other.IsCopyOf(own.Cluster) && !own.Rivals.Contains(other.Key)) || own.Absence >= AbsenceMax
+        (other.HasSameOrigin(own.Cluster) && !own.Rivals.Contains(other.Key)) || own.Absence >= AbsenceMax
             ? Adopt(own, other)
             : new Away(own, other, LeaderSeenAt: now, SurveyedAt: now);
 

@@ -37,5 +37,5 @@ internal sealed record UsedCluster(RaftClusterId? Id, IReadOnlyList<string> Peer
     public bool Describes(ServerMember server) =>
         Id is null ? server.RaftClusterId is null && Peers.Contains(server.Id) : server.IsAdmittedByTags(Id);
 
-    public bool IsCopyOf(UsedCluster other) => ClusterOrigin.AreSame(Origin, other.Origin);
+    public bool HasSameOrigin(UsedCluster other) => ClusterOrigin.AreSame(Origin, other.Origin);
 }

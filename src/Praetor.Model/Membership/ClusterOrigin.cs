@@ -16,10 +16,7 @@ public static class ClusterOrigin
     {
         if (!result.TryGet(out var roots, out var error))
         {
-            var hasNoCA =
-                error.Text.Contains(WellKnownErrors.CANotInitialized, StringComparison.Ordinal)
-                || error.Text.Contains(WellKnownErrors.MeshDisabled, StringComparison.Ordinal);
-            return hasNoCA ? "" : null;
+            return error.Code is RpcErrorCode.NotReady or RpcErrorCode.FeatureDisabled ? "" : null;
         }
 
         if (roots.Roots?.FirstOrDefault(it => it.ID == roots.ActiveRootID) is not { } active)

@@ -39,12 +39,7 @@ internal sealed class ClientRole : IAgentRole
         _cluster = new(
             pools.Lan,
             _outgoing.Connections,
-            new ChoiceSettings
-            {
-                EnforcesAcls = config.Acl.Enabled,
-                IsSecondary = config.Node.PrimaryDatacenter != config.Node.Datacenter,
-                ResolveJoinAddresses = joinTargets.ResolveAsync,
-            },
+            BuildChoiceSettings(config, joinTargets),
             disk,
             TimeProvider.System,
             loggers.CreateLogger<ClusterChoice>()
@@ -81,12 +76,7 @@ internal sealed class ClientRole : IAgentRole
             Tokens.IsEnabled ? Tokens.GetClient : null,
             Tokens.Recognize
         );
-        Snapshots = new RemoteSnapshots(
-            new SnapshotDialer(_outgoing.Dialer),
-            _outgoing.Connections,
-            _ => RpcResult.Success(SnapshotServers()),
-            TimeProvider.System
-        );
+        Snapshots = CreateSnapshots();
     }
 
     public FairQueue Queue { get; }
@@ -168,6 +158,22 @@ internal sealed class ClientRole : IAgentRole
         Tokens.Dispose();
         RemoteLink.Dispose();
     }
+
+    private static ChoiceSettings BuildChoiceSettings(AgentConfig config, JoinTargets joinTargets) =>
+        new()
+        {
+            EnforcesAcls = config.Acl.Enabled,
+            IsSecondary = config.Node.PrimaryDatacenter != config.Node.Datacenter,
+            ResolveJoinAddresses = joinTargets.ResolveAsync,
+        };
+
+    private RemoteSnapshots CreateSnapshots() =>
+        new(
+            new SnapshotDialer(_outgoing.Dialer),
+            _outgoing.Connections,
+            _ => RpcResult.Success(SnapshotServers()),
+            TimeProvider.System
+        );
 
     private void Moved()
     {

@@ -134,11 +134,8 @@ internal sealed class ServerRole : IAgentRole
         _grpcCalls = calls with { Source = "grpc" };
         Queue = FairQueue.CreateForProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null);
         _grpcServer = new GrpcServer(CreatePortServices(config), Queue, TimeProvider.System, loggers, meters);
-        _port = new ServerPort(
-            BuildPortOptions(config, calls, tls, loggers, meters),
-            TimeProvider.System,
-            loggers.CreateLogger<ServerPort>()
-        );
+        var portOptions = BuildPortOptions(config, calls, tls, loggers, meters);
+        _port = new ServerPort(portOptions, TimeProvider.System, loggers.CreateLogger<ServerPort>());
     }
 
     public FairQueue Queue { get; }
