@@ -30,7 +30,7 @@ internal static class ClusterVersionFindings
         [
             .. from member in members
             where member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == MemberRoles.Client
-            where MemberVersion.ReadLevel(member.Tags) < level
+            where MemberVersion.ReadLevel(member.Tags) < FeatureLevel.Min(level, FeatureLevel.AllFeatures)
             select member.Name,
         ];
         if (older.Count > 0)

@@ -61,7 +61,8 @@ public sealed record ServerMember
     /// Whether the tags alone show that the leader of a cluster admits this server. Otherwise, only the list of Raft
     /// peers can show that.
     /// </summary>
-    public bool IsAdmittedByTags(RaftClusterId cluster) => RaftClusterId == cluster && Level >= FeatureLevel.Latest;
+    public bool IsAdmittedByTags(RaftClusterId cluster) =>
+        RaftClusterId == cluster && Level >= FeatureLevel.AllFeatures;
 
     /// <summary>
     /// Parses a gossip member's tags. Returns null if the member is not a server or has no valid port.

@@ -15,6 +15,12 @@ public static class ClusterVersions
     /// <summary>The features of Praetor 1.0.</summary>
     public const int V1 = 1;
 
+    /// <summary>
+    /// Stores nothing new, but applies some commands differently than Consul does. An invalid <c>cas</c> or an evaded
+    /// lock delay fails its transaction, and a proxy keeps the virtual IP of its service.
+    /// </summary>
+    public const int V2 = 2;
+
     /// <summary>The highest version that this executable supports.</summary>
-    public const int Latest = V1;
+    public const int Latest = V2;
 }

@@ -28,6 +28,12 @@ public readonly record struct FeatureLevel : IComparable<FeatureLevel>
 
     public static FeatureLevel V1 => FromVersion(ClusterVersions.V1);
 
+    /// <summary>
+    /// The lowest level that has all <see cref="ClusterFeatures"/>. An agent of this level understands every record.
+    /// Higher levels change only how the servers apply commands.
+    /// </summary>
+    public static FeatureLevel AllFeatures => V1;
+
     /// <summary>The highest level that this executable supports.</summary>
     public static FeatureLevel Latest => FromVersion(ClusterVersions.Latest);
 

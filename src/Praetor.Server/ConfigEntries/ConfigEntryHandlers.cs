@@ -1,10 +1,12 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
 using Praetor.Server.Intentions;
@@ -65,11 +67,11 @@ internal sealed class ConfigEntryHandlers(
     }
 
     /// <summary>
-    /// Rejects <c>exported-services</c>, which is not replicated. Forwarding the write would change the exports of a
-    /// datacenter that the client did not mean.
+    /// Rejects <c>exported-services</c>, which is not replicated. Forwarding a write or a deletion would change the
+    /// exports of a datacenter that the client did not mean.
     /// </summary>
     private static RpcError? ValidateSecondary(ConfigEntryRequest request) =>
-        request.Entry.Kind != ConfigEntryKinds.ExportedServices
+        !NameCase.Same(request.Entry.Kind, ConfigEntryKinds.ExportedServices)
             ? null
             : RpcError.Invalid(
                 request.Datacenter.Length > 0
@@ -128,7 +130,12 @@ internal sealed class ConfigEntryHandlers(
     {
         if (!settings.IsPrimary)
         {
-            return await ToPrimaryAsync(ConfigEntryMethods.Delete, request, cancellationToken);
+            return ValidateSecondary(request) is { } misdirected
+                ? RpcError.Invalid(
+                    $"{misdirected.Text} To delete the config entry of the primary datacenter, pass "
+                        + $"-datacenter={settings.PrimaryDatacenter} or ?dc={settings.PrimaryDatacenter}"
+                )
+                : await ToPrimaryAsync(ConfigEntryMethods.Delete, request, cancellationToken);
         }
 
         if (AuthorizeWrite(request.Entry, caller.Permissions) is { } denial)
@@ -168,7 +175,7 @@ internal sealed class ConfigEntryHandlers(
 
         // As in the state machine, a failed check-and-set takes precedence over validation errors.
         var holds = request.Op != ConfigEntryOp.DeleteCas || request.Entry.ModifyIndex == stored.ModifyIndex;
-        if (holds && limits.ValidateDeletion(stored) is { } fault)
+        if (holds && (limits.ValidateDeletion(stored) ?? ValidateVirtualIP(stored)) is { } fault)
         {
             return fault;
         }
@@ -181,6 +188,32 @@ internal sealed class ConfigEntryHandlers(
         return result.TryGet(out var held, out var error) ? new ConfigEntryDeleteResponse { Deleted = held } : error;
     }
 
+    /// <summary>
+    /// Rejects a deletion that would release a virtual IP that proxies still advertise. From cluster version 2, the
+    /// state machine keeps such an address.
+    /// </summary>
+    private RpcError? ValidateVirtualIP(ConfigEntry deleted)
+    {
+        var (view, name) = (store.View(), deleted.Name);
+        if (
+            view.ClusterVersion.Version >= ClusterVersions.V2
+            || !view.IsInMesh(name)
+            || view.VirtualIPs(null, name).Value is null
+        )
+        {
+            return null;
+        }
+
+        using var trial = store.BeginTrial();
+        return trial.DeleteConfigEntry(deleted.Kind, name).IsDone && trial.View.VirtualIPs(null, name).Value is null
+            ? RpcError.Invalid(
+                $"Deleting {deleted.Kind} {GoQuote.Quote(name)} would give the service's virtual IP to another service, "
+                    + "although a sidecar proxy still uses that address. First deregister the sidecar, or register the "
+                    + "service itself. The deletion also works once the cluster has cluster version 2"
+            )
+            : null;
+    }
+
     private ValueTask<RpcResult<ConfigEntryResponse>> GetAsync(
         ConfigEntryQuery request,
         Caller caller,
@@ -191,8 +224,9 @@ internal sealed class ConfigEntryHandlers(
             caller,
             view =>
             {
+                // The lookup ignores the case of both the kind and the name.
                 var name = view.ConfigEntry(null, request.Kind, request.Name).Value?.Name ?? request.Name;
-                if (caller.Permissions.RequireEntryRead(request.Kind, name) is { } denial)
+                if (caller.Permissions.RequireEntryRead(NameCase.Lower(request.Kind), name) is { } denial)
                 {
                     return denial;
                 }
@@ -325,7 +359,7 @@ internal sealed class ConfigEntryHandlers(
                 .FirstOrDefault(static denial => denial is not null);
 
     /// <summary>
-    /// The stored name must be authorized too, because lookups ignore case while ACL rules match exact names.
+    /// The stored name must be authorized too, because lookups ignore case while a rule grants only one spelling.
     /// </summary>
     private ConfigEntry? Stored(string kind, string name) => store.View().ConfigEntry(null, kind, name).Value;
 

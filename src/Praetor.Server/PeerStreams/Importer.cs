@@ -85,7 +85,8 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         var view = parts.Store.View();
         var usable = parts.Versions.Usable;
         var dropsPorts =
-            usable < FeatureLevel.Latest && FeatureSearch.In(instances.Select(static it => it.Service))?.Level > usable;
+            usable < FeatureLevel.AllFeatures
+            && FeatureSearch.In(instances.Select(static it => it.Service))?.Level > usable;
         var wanted = ImportRules.Rewritten(peering.Name, instances, dropsPorts);
         var plan = new ImportPlan(view, name, peering.Name, wanted);
         var excess = plan.Entries.Count == 0 ? null : _quota.Admit(view, name, wanted);

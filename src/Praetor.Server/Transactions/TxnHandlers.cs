@@ -5,6 +5,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
 using Praetor.Server.Queries;
@@ -103,6 +104,21 @@ internal sealed class TxnHandlers(
             return new TxnResponse { Errors = [new TxnError { OpIndex = operations.Count - 1, What = fault }] };
         }
 
+        if (view.ClusterVersion.Version < ClusterVersions.V2 && DependsOnVersion(operations))
+        {
+            // The state machine would skip an invalid cas and ignore a new lock delay, as older servers do.
+            if (!proposals.HasNewestState)
+            {
+                return RpcError.NoLeader;
+            }
+
+            using var trial = store.BeginTrial();
+            if (trial.StrictTxn(operations) is { Errors.Count: > 0 } failed)
+            {
+                return failed;
+            }
+        }
+
         // The records stay locked until the log entry is applied, even if the client disconnects.
         var result = await proposals.ProposeTxnAsync(
             request with
@@ -119,6 +135,14 @@ internal sealed class TxnHandlers(
             }
             : error;
     }
+
+    /// <summary>
+    /// Whether cluster version 2 may reject a transaction that lower versions commit. Only an operation outside of the
+    /// KV store can invalidate a session.
+    /// </summary>
+    private static bool DependsOnVersion(IReadOnlyList<TxnOp> operations) =>
+        operations.Any(static it => it.Node?.Verb == TxnVerb.Cas || it.Check?.Verb == TxnVerb.Cas)
+        || (operations.Any(static it => it.KV?.Verb == KvOp.Lock) && operations.Any(static it => it.KV is null));
 
     private static string? ValidateSize(StateView view, IReadOnlyList<TxnOp> operations)
     {

@@ -15,7 +15,7 @@ internal static class VersionObstacles
 
     public static IEnumerable<DowngradeObstacle> In(StateView view, FeatureLevel level)
     {
-        if (level >= FeatureLevel.Latest)
+        if (level >= FeatureLevel.AllFeatures)
         {
             return [];
         }

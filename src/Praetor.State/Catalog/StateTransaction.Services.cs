@@ -129,6 +129,11 @@ public sealed partial class StateTransaction
         {
             ReleaseVirtualIP(record.Service.Service, peer);
         }
+
+        if (record.ProxiedName is { } proxied && ProxiesKeepVirtualIPs)
+        {
+            ReleaseVirtualIP(proxied, peer);
+        }
     }
 
     /// <summary>Deletes a service if the stored ModifyIndex matches the argument's.</summary>

@@ -4,6 +4,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
+using Praetor.Model.Versions;
 using Praetor.State.Operations;
 using Praetor.State.Tables;
 
@@ -12,7 +13,7 @@ namespace Praetor.State;
 /// <summary>
 /// Allocates the virtual IPs by which transparent proxies identify a connection's destination. Addresses count up from
 /// 240.0.0.0, and the last released address is reused first. Any difference from Consul would shift all later
-/// addresses, so the rules are exactly Consul's. See docs/internals/state-store.md.
+/// addresses, so the rules are exactly Consul's below cluster version 2. See docs/internals/state-store.md.
 /// </summary>
 public sealed partial class StateTransaction
 {
@@ -34,6 +35,11 @@ public sealed partial class StateTransaction
         ConfigEntryKinds.ServiceSplitter,
         ConfigEntryKinds.ServiceIntentions,
     ];
+
+    /// <summary>
+    /// Consul releases an address that a proxy still advertises, and then gives the same address to the next service.
+    /// </summary>
+    private bool ProxiesKeepVirtualIPs => View.ClusterVersion.Version >= ClusterVersions.V2;
 
     /// <summary>
     /// Assigns manual virtual IPs to a service in addition to its automatic IP, and removes them from other services.
@@ -187,7 +193,7 @@ public sealed partial class StateTransaction
 
     /// <summary>
     /// Releases a virtual IP, unless the service has an instance, a config entry or a terminating gateway. A proxy
-    /// alone does not keep the IP.
+    /// alone keeps the IP only if <see cref="ProxiesKeepVirtualIPs"/>.
     /// </summary>
     private void ReleaseVirtualIP(string service, string peer)
     {
@@ -200,6 +206,7 @@ public sealed partial class StateTransaction
                 kind => Schema.ConfigEntries.Find(_store, Keys.Create(kind, service)) is not null
             )
             || GatewaysListing(service).Any()
+            || (IsInMesh(service, peer) && ProxiesKeepVirtualIPs)
         )
         {
             return;

@@ -10,4 +10,11 @@ public sealed partial class StateTransaction
     /// discard the whole transaction.
     /// </summary>
     public TxnResponse Txn(IReadOnlyList<TxnOp> operations) => new TxnRun(View, this).Run(operations);
+
+    /// <summary>
+    /// Runs operations by the rules of cluster version 2, whatever the stored version is. Call it only in a
+    /// <see cref="StateStore.BeginTrial">trial</see>, because older servers would reach another state.
+    /// </summary>
+    public TxnResponse StrictTxn(IReadOnlyList<TxnOp> operations) =>
+        new TxnRun(View, this) { IsAlwaysStrict = true }.Run(operations);
 }

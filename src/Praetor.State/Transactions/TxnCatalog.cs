@@ -104,7 +104,7 @@ internal static class TxnCatalog
     private static void SetIfUnchanged(TxnRun run, Operation operation, StateTransaction writes)
     {
         var outcome = operation.SetIfUnchanged(writes);
-        var isSkipped = outcome.IsRejected && operation.SkipsRejectedCas;
+        var isSkipped = outcome.IsRejected && operation.SkipsRejectedCas && !run.IsStrict;
         if (
             (isSkipped || run.Check(outcome, $"failed to set {operation.What}, index is stale"))
             && operation.Get() is { } result
@@ -140,8 +140,8 @@ internal static class TxnCatalog
 
         /// <summary>
         /// Whether a <c>cas</c> that has the right index but is rejected is skipped, while the other operations commit.
-        /// Consul does this for nodes and checks, and all servers must commit the same changes. The rejected operation
-        /// has written nothing.
+        /// Consul does this for nodes and checks, so it applies unless the run <see cref="TxnRun.IsStrict"/>. The
+        /// rejected operation has written nothing.
         /// </summary>
         public bool SkipsRejectedCas { get; init; }
     }

@@ -83,6 +83,13 @@ internal static class TxnKv
                 }
 
                 return true;
+            // The leader checks the lock delays that began before this transaction.
+            case KvOp.Lock when writes.LockDelays.Any(it => it.Key == entry.Key) && run.IsStrict:
+                run.Fail(
+                    $"failed to lock key {key} due to lock delay: an earlier operation of this transaction invalidates "
+                        + "the session that holds the lock. Acquire the lock in a separate request"
+                );
+                return true;
             case KvOp.Lock:
                 if (run.Check(writes.KvLock(entry), $"failed to lock key {key}, lock is already held"))
                 {

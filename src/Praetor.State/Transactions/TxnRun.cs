@@ -2,6 +2,7 @@ using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Text;
 using Praetor.Model.Kv;
 using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
 
 namespace Praetor.State.Transactions;
 
@@ -24,6 +25,14 @@ internal sealed class TxnRun(StateView view, StateTransaction? writes)
 
     /// <summary>Lists the entries for <c>get-tree</c>. If null, all entries with the prefix are returned.</summary>
     public Func<ByteString, IReadOnlyList<DirEntry>>? Tree { get; init; }
+
+    public bool IsAlwaysStrict { get; init; }
+
+    /// <summary>
+    /// Whether an invalid <c>cas</c> and an evaded lock delay fail the transaction. Consul and Praetor 1.0.0 commit such
+    /// a transaction, and all servers must commit the same changes.
+    /// </summary>
+    public bool IsStrict => IsAlwaysStrict || view.ClusterVersion.Version >= ClusterVersions.V2;
 
     /// <summary>Runs all operations. A response with errors has no results, and its writes must be discarded.</summary>
     public TxnResponse Run(IReadOnlyList<TxnOp> operations)

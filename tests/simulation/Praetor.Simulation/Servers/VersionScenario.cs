@@ -1,7 +1,12 @@
+using Praetor.Foundation.Text;
 using Praetor.Model;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Sessions;
+using Praetor.Model.Transactions;
 using Praetor.Model.Versions;
 using Praetor.TestKit.Consensus;
 
@@ -10,11 +15,13 @@ namespace Praetor.Simulation.Servers;
 /// <summary>
 /// One of three servers supports only the lowest cluster version, and exits if it receives a log entry or a snapshot
 /// that stores a higher version. It is down, is removed, joins again, is upgraded and is rolled back. Both downgrades
-/// run beside faults and writes of a newer field. The servers must have equal states at equal indexes.
+/// run beside faults and writes of a newer field. Then the same server runs Praetor 1.0.0, is upgraded and is rolled back,
+/// while clients send the commands that version 2 applies differently. The servers must have equal states at equal indexes.
 /// </summary>
 public sealed class VersionScenario
 {
     private const string OlderBuild = "1.20.0:cv0:praetor-0.9.0";
+    private const string Version1Build = "1.20.0:cv1:praetor-1.0.0";
     private const int Writers = 2;
 
     private readonly ServerWorld _world;
@@ -23,6 +30,7 @@ public sealed class VersionScenario
     private readonly ServerFaults _faults;
     private readonly ServerSlot _older;
     private int _accepted;
+    private int _repairs;
 
     private VersionScenario(ServerWorld world, int seed)
     {
@@ -66,6 +74,7 @@ public sealed class VersionScenario
         await _states.ConvergeAsync();
 
         await RollBackAsync();
+        await ChangeApplyRulesAsync();
         foreach (var slot in _world.Slots)
         {
             await slot.CrashAsync(losesPower: false);
@@ -110,6 +119,103 @@ public sealed class VersionScenario
         await ExpectRejectionAsync("an operator holds");
         await RestartAsync(_older, OlderBuild);
         await _states.ConvergeAsync();
+    }
+
+    private async Task ChangeApplyRulesAsync()
+    {
+        await SendRepairedCommandsAsync(ClusterVersions.Consul);
+        await RestartAsync(_older, Version1Build);
+        await CallAsync(VersionMethods.Hold, new());
+        await SendRepairedCommandsAsync(ClusterVersions.V1);
+        await RestartAsync(_older, Release.BuildTag);
+        await SendRepairedCommandsAsync(ClusterVersions.V2);
+        await CallAsync(VersionMethods.Hold, new() { IsHeld = true, Version = ClusterVersions.V1 });
+        await RestartAsync(_older, Version1Build);
+        await SendRepairedCommandsAsync(ClusterVersions.V1);
+    }
+
+    /// <summary>
+    /// Sends an invalid <c>cas</c>, evades a lock delay, and removes what keeps the virtual IP of a sidecar. A server is
+    /// restarted afterwards, so that it applies the entries again.
+    /// </summary>
+    private async Task SendRepairedCommandsAsync(int version)
+    {
+        await _world.UntilAsync(
+            $"the cluster has version {version}",
+            async () => (await CallAsync(VersionMethods.Get, new())).Version == version
+        );
+        var name = $"repair-{_repairs++}";
+        var proxy = new NodeService
+        {
+            Kind = ServiceKinds.ConnectProxy,
+            Service = $"{name}-proxy",
+            Port = 1,
+            Proxy = new() { DestinationServiceName = name },
+        };
+        var node = new RegisterRequest { Node = name, Address = "10.0.1.1" };
+        await CallAsync(CatalogMethods.Register, node with { Service = proxy });
+        await CallAsync(CatalogMethods.Register, node with { Service = new() { Service = name } });
+        var session = new Session
+        {
+            Node = name,
+            NodeChecks = [],
+            LockDelay = GoDuration.FromSeconds(15),
+        };
+        var holder = await CallAsync(SessionMethods.Apply, new() { Op = SessionOp.Create, Session = session });
+        await CallAsync(CatalogMethods.Register, node with { Node = "rival" });
+        var rival = await CallAsync(
+            SessionMethods.Apply,
+            new() { Op = SessionOp.Create, Session = session with { Node = "rival" } }
+        );
+
+        var cas = new TxnOp
+        {
+            Check = new()
+            {
+                Verb = TxnVerb.Cas,
+                Check = new() { Node = "missing", CheckID = "c" },
+            },
+        };
+        var removal = new TxnOp
+        {
+            Node = new()
+            {
+                Verb = TxnVerb.Delete,
+                Node = new() { Name = name },
+            },
+        };
+        Require(await FailsAsync(Lock(rival), cas), "an invalid cas fails its transaction");
+        Require(!await FailsAsync(Lock(holder)), "the failed transaction has taken no lock");
+        Require(await FailsAsync(removal, Lock(rival)), "a transaction cannot evade a lock delay");
+
+        var defaults = ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = name });
+        await CallAsync(ConfigEntryMethods.Apply, new(defaults));
+        await CallAsync(CatalogMethods.Deregister, new() { Node = name, ServiceID = name });
+        var expected = version < ClusterVersions.V2 ? RpcErrorCode.Invalid : default(RpcErrorCode?);
+        await _world.UntilAsync(
+            "the last config entry of a sidecar is deleted only at version 2",
+            async () =>
+                await AnyServer().TryAsync(ConfigEntryMethods.Delete, new(defaults)) is { } it
+                && it.Error?.Code == expected
+        );
+        await CallAsync(CatalogMethods.Deregister, new() { Node = name });
+
+        var restarted = AnyServer();
+        await RestartAsync(restarted, restarted.Build);
+        await _states.ConvergeAsync();
+
+        TxnOp Lock(string by) =>
+            new()
+            {
+                KV = new()
+                {
+                    Verb = KvOp.Lock,
+                    Entry = new() { Key = name, Session = by },
+                },
+            };
+
+        async Task<bool> FailsAsync(params TxnOp[] operations) =>
+            (await CallAsync(TxnMethods.Apply, new() { Ops = operations })).Errors is [_, ..];
     }
 
     /// <summary>

@@ -35,6 +35,15 @@ public sealed class ClusterVersionFindingsTests
         );
 
     [Fact]
+    public void Client_agent_is_not_named_if_the_higher_version_changes_only_the_servers() =>
+        Assert.Empty(
+            ClusterVersionFindings.Examine(
+                new() { Version = 2 },
+                [Members.Create("c", Members.Agent("1", build: "1.20.0:cv1:praetor-1.0.0"))]
+            )
+        );
+
+    [Fact]
     public void Outdated_server_and_version_hold_are_reported() =>
         Assert.Equal(
             ["server-too-old", "version-held"],

@@ -92,7 +92,7 @@ public sealed class ClusterFeaturesTests
     public void Every_feature_has_a_version_that_this_executable_supports() =>
         Assert.All(
             ClusterFeatures.All,
-            static it => Assert.True(it.Level > FeatureLevel.Consul116 && it.Level <= FeatureLevel.Latest)
+            static it => Assert.True(it.Level > FeatureLevel.Consul116 && it.Level <= FeatureLevel.AllFeatures)
         );
 
     /// <summary>The lists come from the writes that Consul 1.19.2 and 1.22 have accepted and stored.</summary>

@@ -5,6 +5,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
 using Praetor.Model.Operations;
 using Praetor.Model.Proxies;
+using Praetor.Model.Versions;
 using Praetor.State.Operations;
 using Xunit;
 
@@ -167,6 +168,58 @@ public sealed class VirtualIPTests
 
         Assert.Equal((true, false), (HasAddress("a"), HasAddress("b")));
     }
+
+    /// <summary>Bug: the next service got the address that the sidecar still advertised.</summary>
+    [Theory]
+    [InlineData("1 auto 0", true, false)]
+    [InlineData("1 auto 0", false, false)]
+    [InlineData("2 auto 0", true, true)]
+    [InlineData("2 auto 0", false, true)]
+    public void Proxy_keeps_the_address_of_its_service_from_version_2(string version, bool hasEntry, bool isKept)
+    {
+        SetVersion(version);
+        Register(Proxy("p"));
+        if (hasEntry)
+        {
+            var entry = ConfigEntry.Create(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = "a" });
+            _state.Apply(it => it.SetConfigEntry(entry));
+            _state.Apply(it => it.DeleteConfigEntry(entry.Kind, "a"));
+        }
+        else
+        {
+            Register(new() { ID = "a", Service = "a" });
+            _state.Apply(it => it.DeleteService("n", "a", peer: ""));
+        }
+
+        Assert.Equal(isKept, HasAddress("a"));
+    }
+
+    [Theory]
+    [InlineData("1 auto 0", true)]
+    [InlineData("2 auto 0", false)]
+    public void Last_proxy_releases_the_address_from_version_2(string version, bool isKept)
+    {
+        SetVersion(version);
+        Register(Proxy("p"));
+        Register(Proxy("q"));
+
+        _state.Apply(it => it.DeleteService("n", "p", peer: ""));
+        Assert.True(HasAddress("a"));
+        _state.Apply(it => it.DeleteService("n", "q", peer: ""));
+        Assert.Equal(isKept, HasAddress("a"));
+    }
+
+    private void SetVersion(string version) =>
+        _state.Apply(it => it.SetSystemMetadata(new() { Key = VersionRecord.MetadataKey, Value = version }));
+
+    private static NodeService Proxy(string id) =>
+        new()
+        {
+            ID = id,
+            Service = id,
+            Kind = ServiceKinds.ConnectProxy,
+            Proxy = new() { DestinationServiceName = "a" },
+        };
 
     private static NodeService Native(string name) =>
         new()

@@ -1,6 +1,8 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
 using Xunit;
 using static Praetor.State.Tests.StateStoreTesting;
 
@@ -121,6 +123,102 @@ public sealed class TxnTests
         Assert.Equal("unknown KV verb \"set\"", Assert.Single(now.Txn([Kv(KvOp.Set, "a")]).Errors!).What);
         Assert.Equal("unknown Node verb \"delete\"", Assert.Single(now.Txn([Node(TxnVerb.Delete, "n")]).Errors!).What);
     }
+
+    /// <summary>Bug: the transaction skipped the operation, and committed the others.</summary>
+    [Theory]
+    [InlineData("0 auto 0", false)]
+    [InlineData("1 auto 0", false)]
+    [InlineData("2 auto 0", true)]
+    public void Invalid_cas_fails_its_transaction_from_version_2(string version, bool fails)
+    {
+        SetVersion(version);
+        var withoutService = Check(TxnVerb.Cas, "n", "new");
+        _state.Apply(it =>
+            it.EnsureRegistration(
+                new()
+                {
+                    Node = "taken",
+                    ID = "11111111-1111-4111-8111-111111111111",
+                    Check = new() { CheckID = "serfHealth", Status = HealthStatus.Passing },
+                }
+            )
+        );
+        var withOtherId = Node(TxnVerb.Cas, "taken", _state.Index);
+        TxnOp[] invalid =
+        [
+            Check(TxnVerb.Cas, "missing", "c"),
+            new()
+            {
+                Check = withoutService.Check! with { Check = withoutService.Check.Check with { ServiceID = "x" } },
+            },
+            new()
+            {
+                Node = withOtherId.Node! with
+                {
+                    Node = withOtherId.Node.Node with { ID = "22222222-2222-4222-8222-222222222222" },
+                },
+            },
+        ];
+
+        foreach (var operation in invalid)
+        {
+            var asSet = operation with
+            {
+                Check = operation.Check is { } check ? check with { Verb = TxnVerb.Set } : null,
+                Node = operation.Node is { } node ? node with { Verb = TxnVerb.Set } : null,
+            };
+            var errors = Run(Kv(KvOp.Set, "k"), operation).Errors ?? [];
+            Assert.Equal(fails ? [(1, Fails(asSet))] : [], errors.Select(static it => (it.OpIndex, it.What)));
+        }
+
+        Assert.Equal(fails, _state.Now.KvGet(null, "k").Value is null);
+    }
+
+    [Fact]
+    public void Valid_cas_sees_earlier_operations_and_may_change_nothing_at_version_2()
+    {
+        SetVersion("2 auto 0");
+
+        Assert.Null(Run(Node(TxnVerb.Cas, "m"), Service(TxnVerb.Cas, "m", "s"), Check(TxnVerb.Cas, "m", "c")).Errors);
+        Assert.Null(Run(Check(TxnVerb.Cas, "m", "c", _state.Index)).Errors);
+        Assert.Equal("failed to set check \"c\" on node \"m\", index is stale", Fails(Check(TxnVerb.Cas, "m", "c", 1)));
+    }
+
+    /// <summary>Bug: one transaction invalidated a session and took its lock while the old holder still worked.</summary>
+    [Theory]
+    [InlineData("1 auto 0", 15, "a", false)]
+    [InlineData("2 auto 0", 15, "a", true)]
+    [InlineData("2 auto 0", 0, "a", false)]
+    [InlineData("2 auto 0", 15, "other", false)]
+    public void Transaction_cannot_evade_a_lock_delay_from_version_2(string version, int delay, string key, bool fails)
+    {
+        SetVersion(version);
+        _state.Register("m");
+        _state.CreateSession("new", "m");
+        _state.Apply(it =>
+            it.SessionCreate(
+                new()
+                {
+                    ID = "old",
+                    Node = "n",
+                    LockDelay = GoDuration.FromSeconds(delay),
+                }
+            )
+        );
+        Assert.Null(Run(Kv(KvOp.Lock, "a", session: "old")).Errors);
+
+        var errors = Run(Node(TxnVerb.Delete, "n"), Kv(KvOp.Lock, key, session: "new")).Errors;
+
+        Assert.Equal(fails, errors is not null);
+        Assert.All(
+            errors ?? [],
+            static it =>
+                Assert.StartsWith("failed to lock key \"a\" due to lock delay", it.What, StringComparison.Ordinal)
+        );
+    }
+
+    private void SetVersion(string version) =>
+        _state.Apply(it => it.SetSystemMetadata(new() { Key = VersionRecord.MetadataKey, Value = version }));
 
     private TxnResponse Run(params TxnOp[] operations)
     {
