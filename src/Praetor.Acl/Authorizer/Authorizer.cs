@@ -122,7 +122,30 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
         var text = IsAnonymous
             ? $"anonymous token {lack}. The anonymous token is used implicitly when a request does not specify a token."
             : $"token with AccessorID '{AccessorId}' {lack}";
+        if (FindOtherSpelling(resource, access, name) is { } rule)
+        {
+            text =
+                $"{text.TrimEnd('.')}. The rule for {GoQuote.Quote(rule.Name.Span)} applies to every spelling of that "
+                + "name. Choose another name, or add a rule for exactly this spelling";
+        }
+
         return new RpcError(RpcErrorCode.PermissionDenied, $"{WellKnownErrors.PermissionDenied}: {text}");
+    }
+
+    /// <summary>Whether the access is denied only because a rule applies to every spelling of its name.</summary>
+    public bool IsDeniedByOtherSpelling(AclResource resource, AclAccess access, string name) =>
+        FindOtherSpelling(resource, access, name) is not null;
+
+    /// <summary>Returns the deciding rule if that rule matches the name only when case is ignored.</summary>
+    private Rule? FindOtherSpelling(AclResource resource, AclAccess access, string name)
+    {
+        var bytes = Encoding.UTF8.GetBytes(name[..Math.Min(name.Length, ShownMax)]);
+        return
+            Rules.FindDenialOfOtherSpelling(resource, access, bytes) is { } rule
+            && !rule.Matches(bytes)
+            && rule == Rules.Decide(resource, access, bytes)
+            ? rule
+            : null;
     }
 
     /// <summary>Builds the denial for a binary name. Only the displayed part of the name is decoded.</summary>

@@ -21,6 +21,7 @@ public static class ConfigEntryPermissions
                 ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.Mesh => null,
                 ConfigEntryKinds.JwtProvider when permissions.AllowsAny(AclResource.Service, AclAccess.Write) => null,
                 ConfigEntryKinds.ServiceIntentions => permissions.Require(AclResource.Intention, AclAccess.Read, name),
+                ConfigEntryKinds.InlineCertificate => permissions.RequirePrivateKeyRead(),
                 ConfigEntryKinds.IngressGateway
                 or ConfigEntryKinds.TerminatingGateway
                 or ConfigEntryKinds.ApiGateway
@@ -28,6 +29,31 @@ public static class ConfigEntryPermissions
                 _ when IsOfService(kind) => permissions.Require(AclResource.Service, AclAccess.Read, name),
                 _ => permissions.Require(AclResource.Mesh, AclAccess.Read),
             };
+
+        /// <summary>
+        /// Requires <c>mesh:read</c>, but does not let <c>operator:read</c> stand in for it, because monitoring systems
+        /// have that permission. A token that may write the key may read it, because Terraform reads back what it writes.
+        /// </summary>
+        private RpcError? RequirePrivateKeyRead()
+        {
+            if (permissions.Require(AclResource.Mesh, AclAccess.Read) is { } denial)
+            {
+                return denial;
+            }
+
+            if (!permissions.Rules.ReadsMeshOnlyAsOperator || permissions.Allows(AclResource.Mesh, AclAccess.Write, ""))
+            {
+                return null;
+            }
+
+            var lack = permissions.Denial(AclResource.Mesh, AclAccess.Read);
+            return lack with
+            {
+                Text =
+                    $"{lack.Text.TrimEnd('.')}. An inline-certificate contains a private key, which operator = \"read\" "
+                    + "does not reveal. Add the rule mesh = \"read\" to the token's policy",
+            };
+        }
 
         public RpcError? RequireWrite(ConfigEntry entry)
         {

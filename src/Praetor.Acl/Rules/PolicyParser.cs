@@ -9,7 +9,7 @@ namespace Praetor.Acl.Rules;
 /// <remarks>
 /// Unknown keys are ignored, and with them <c>identity</c>, <c>sentinel</c>, <c>namespace</c> and <c>partition</c>:
 /// Consul stores such policies, so they arrive by snapshots and replication, and their other rules must apply as they
-/// do there.
+/// do there. A new policy must not have a <c>deny</c> below such a key.
 /// </remarks>
 public static class PolicyParser
 {
@@ -43,7 +43,61 @@ public static class PolicyParser
 
         return FindRepeatedKey(document) is { } repeated
             ? $"{Unreadable}At {repeated.Position}: {repeated.Key}: set more than once, with different values"
-            : ValidateForConsul(text, document);
+            : ValidateForConsul(text, document) ?? ValidateDenyRules(document);
+    }
+
+    /// <summary>Rejects a <c>deny</c> that would have no effect, for example because its resource is misspelled.</summary>
+    private static string? ValidateDenyRules(ObjectNode document) =>
+        FirstError(
+            document.Entries,
+            static entry =>
+                ParseKey(entry.Key) switch
+                {
+                    ({ HasNames: true } resource, _) => ReadBlocks(
+                        entry,
+                        labels =>
+                            FirstError(labels.Entries, label => ReadBlocks(label, it => ValidateBody(resource, it)))
+                    ),
+                    (not null, false) => null,
+                    _ => ValidateIgnored(entry),
+                }
+        );
+
+    private static string? ValidateBody(AclResource resource, ObjectNode body) =>
+        FirstError(
+            body.Entries,
+            entry =>
+                entry.Key.ToUpperInvariant() switch
+                {
+                    "POLICY" => null,
+                    "INTENTIONS" when resource == AclResource.Service => null,
+                    _ => ValidateIgnored(entry),
+                }
+        );
+
+    private static string? ValidateIgnored(ObjectEntry entry) =>
+        ListValues(entry.Value).Any(static it => it is TextNode { Text: var text } && text.ToUpperInvariant() is "DENY")
+            ? $"{Unreadable}At {entry.Position}: {entry.Key}: this key is ignored here, so its deny rule would have no "
+                + "effect. Correct the spelling, move the rule to the top level of the policy, or remove the rule"
+            : null;
+
+    // Not recursive: the value of an unknown key may be nested deeply.
+    private static List<ValueNode> ListValues(ValueNode root)
+    {
+        List<ValueNode> nodes = [root];
+        for (var at = 0; at < nodes.Count; at++)
+        {
+            if (nodes[at] is ListNode list)
+            {
+                nodes.AddRange(list.Items);
+            }
+            else if (nodes[at] is ObjectNode block)
+            {
+                nodes.AddRange(block.Entries.Select(static it => it.Value));
+            }
+        }
+
+        return nodes;
     }
 
     /// <summary>
@@ -68,32 +122,19 @@ public static class PolicyParser
                 : ReadBlocks(entry, read);
     }
 
-    // Not recursive: the value of an unknown key may be nested deeply.
     private static ObjectEntry? FindRepeatedKey(ObjectNode document)
     {
-        List<ValueNode> nodes = [document];
-        for (var at = 0; at < nodes.Count; at++)
+        foreach (var block in ListValues(document).OfType<ObjectNode>())
         {
-            if (nodes[at] is ListNode list)
+            var firstValues = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+            var repeated =
+                block.FirstReplacement
+                ?? block.Entries.FirstOrDefault(it =>
+                    ReadText(it.Value) is { } text && !firstValues.TryAdd(it.Key, text) && firstValues[it.Key] != text
+                );
+            if (repeated is not null)
             {
-                nodes.AddRange(list.Items);
-            }
-            else if (nodes[at] is ObjectNode block)
-            {
-                var firstValues = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
-                var repeated =
-                    block.FirstReplacement
-                    ?? block.Entries.FirstOrDefault(it =>
-                        ReadText(it.Value) is { } text
-                        && !firstValues.TryAdd(it.Key, text)
-                        && firstValues[it.Key] != text
-                    );
-                if (repeated is not null)
-                {
-                    return repeated;
-                }
-
-                nodes.AddRange(block.Entries.Select(it => it.Value));
+                return repeated;
             }
         }
 

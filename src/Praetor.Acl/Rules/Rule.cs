@@ -18,6 +18,9 @@ public sealed record Rule(AclResource Resource, ByteString Name, bool IsPrefix, 
     /// </summary>
     public bool IsImplied { get; init; }
 
+    /// <summary>The rule as its policy spells it, if this is a copy with the name in lower case.</summary>
+    internal Rule? Original { get; init; }
+
     public bool Allows(AclAccess access) =>
         Level switch
         {

@@ -35,6 +35,10 @@ public sealed class RuleSet
 
     internal bool AllowsEverything { get; }
 
+    /// <summary>Whether neither a <c>mesh</c> rule nor the default policy can be what grants <c>mesh:read</c>.</summary>
+    internal bool ReadsMeshOnlyAsOperator =>
+        !_allowsByDefault && _tables[(int)AclResource.Mesh].Find([])?.Resource != AclResource.Mesh;
+
     /// <summary>Computed at the first use. Threads that race compute the same value.</summary>
     internal ulong Hash => field == 0 ? field = ComputeHash() : field;
 
@@ -54,8 +58,20 @@ public sealed class RuleSet
             return access == AclAccess.Write ? DecideAll(resource, access, []) : DecideAny(resource, access);
         }
 
-        return _tables[(int)resource].Find(name);
+        var deciding = _tables[(int)resource].Find(name);
+        return deciding is { IsPrefix: false } || !Allows(deciding, resource, access)
+            ? deciding
+            : FindDenialOfOtherSpelling(resource, access, name) ?? deciding;
     }
+
+    /// <summary>
+    /// Returns the rule that denies the access when case is ignored, or null. The state store treats all spellings of a
+    /// name as one, so a wide grant must not allow <c>PAY</c> if a rule denies <c>pay</c>.
+    /// </summary>
+    internal Rule? FindDenialOfOtherSpelling(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
+        IgnoresCase(resource) && _tables[(int)resource].FindIgnoringCase(name) is { } rule && !rule.Allows(access)
+            ? rule
+            : null;
 
     /// <summary>Returns the rule that decides whether the access is allowed for all names with a prefix.</summary>
     internal Rule? DecideAll(AclResource resource, AclAccess access, ReadOnlySpan<byte> prefix) =>
@@ -74,6 +90,15 @@ public sealed class RuleSet
 
     internal bool HasSameRules(RuleSet other) =>
         this == other || (_allowsByDefault == other._allowsByDefault && _rules.SequenceEqual(other._rules));
+
+    // KV keys and events are case-sensitive, and an agent compares a rule only with its own name.
+    private static bool IgnoresCase(AclResource resource) =>
+        resource
+            is AclResource.Service
+                or AclResource.Intention
+                or AclResource.Node
+                or AclResource.Session
+                or AclResource.Query;
 
     private ulong ComputeHash()
     {

@@ -1,4 +1,8 @@
+using System.Buffers;
+using System.Text;
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Acl.Rules;
 
@@ -8,6 +12,9 @@ namespace Praetor.Acl.Rules;
 /// </summary>
 internal sealed class RuleTable
 {
+    // Longer names are converted to lower case on the heap.
+    private const int NameBytesOnStack = 256;
+
     // Both arrays are sorted by name, and have at most one rule per name.
     private readonly Rule[] _exact;
     private readonly Rule[] _prefixes;
@@ -28,6 +35,14 @@ internal sealed class RuleTable
 
     public static RuleTable Empty { get; } = new([]);
 
+    /// <summary>The same rules with their names in lower case. Threads that race build equal tables.</summary>
+    private RuleTable LowerCase =>
+        field ??= _exact.Concat(_prefixes).All(static it => IsLowerAscii(it.Name.Span))
+            ? this
+            : new([
+                .. _exact.Concat(_prefixes).Select(static it => it with { Name = Lower(it.Name.Span), Original = it }),
+            ]);
+
     /// <summary>
     /// The rule that decides about a name: the exact one, otherwise the longest prefix. Null if none matches.
     /// </summary>
@@ -35,6 +50,17 @@ internal sealed class RuleTable
     {
         var at = LastNotAfter(_exact, name);
         return at >= 0 && _exact[at].Matches(name) ? _exact[at] : FindPrefix(name);
+    }
+
+    /// <summary>Like <see cref="Find"/>, but compares the name and the rules as <see cref="NameCase"/> does.</summary>
+    public Rule? FindIgnoringCase(ReadOnlySpan<byte> name)
+    {
+        Span<byte> lower = stackalloc byte[NameBytesOnStack];
+        var found =
+            Ascii.ToLower(name, lower, out var length) == OperationStatus.Done
+                ? LowerCase.Find(lower[..length])
+                : LowerCase.Find(Lower(name).Span);
+        return found?.Original ?? found;
     }
 
     /// <summary>The rule with the longest prefix that the name begins with.</summary>
@@ -89,6 +115,11 @@ internal sealed class RuleTable
 
         return low - 1;
     }
+
+    private static bool IsLowerAscii(ReadOnlySpan<byte> name) =>
+        Ascii.IsValid(name) && !name.ContainsAnyInRange((byte)'A', (byte)'Z');
+
+    private static ByteString Lower(ReadOnlySpan<byte> name) => NameCase.Lower(Encoding.UTF8.GetString(name));
 
     private static Rule[] Merge(IEnumerable<Rule> rules)
     {

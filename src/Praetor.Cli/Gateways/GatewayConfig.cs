@@ -258,7 +258,7 @@ internal sealed class GatewayConfig(ApiClient client, string name)
             ["TLS"] = new JsonObject { ["Certificates"] = new JsonArray(reference) },
         };
 
-        // Every token with mesh:read or operator:read could read an inline certificate's private key.
+        // Every token with mesh:read could read an inline certificate's private key.
         var paths = new JsonObject
         {
             ["Certificate"] = gateway.OwnPaths?.Chain ?? CertificateFile.MountedPath,

@@ -8,7 +8,7 @@ namespace Praetor.Server.Catalog;
 
 /// <summary>
 /// Checks an ACL permission both for the name in a request and for the stored name. The two can differ, because the
-/// store finds records regardless of case, while ACL rules match exact names.
+/// store finds records regardless of case, while an ACL rule grants only its own spelling.
 /// </summary>
 internal static class StoredNamePermissions
 {

@@ -318,10 +318,14 @@ public sealed class KnownHolesTests(GuardedCluster cluster)
         string name
     )
     {
+        // The rules for the exact spellings allow the requested names, so only the stored names can deny the writes.
         var token = await Server.IssueAsync(
             "node:write:*",
+            "node:write:EXT",
             "service:write:*",
+            "service:write:BILLING",
             "session:write:*",
+            "session:write:EXT",
             $"{resource}:read:{name}"
         );
 

@@ -1,4 +1,4 @@
-"""A token may read all services but `vault`, and waits for the entry and the chain of `VAULT`. Then the entry
+"""A token may read `VAULT` but not `vault`, and waits for the entry and the chain of `VAULT`. Then the entry
 `vault` is written.
 
 Expected: each wait ends with 403, as a new request would.
@@ -12,7 +12,7 @@ from harness.waiting import wait_until
 
 def test_blocking_query_does_not_leak_a_name_in_another_case(acl_agent):
     token = build_token_header(
-        acl_agent.create_token('service_prefix "" { policy = "read" } service "vault" { policy = "deny" }')
+        acl_agent.create_token('service "VAULT" { policy = "read" } service "vault" { policy = "deny" }')
     )
     paths = ["/v1/config/service-defaults/VAULT", "/v1/discovery-chain/VAULT"]
     with ThreadPoolExecutor() as pool:

@@ -108,6 +108,89 @@ public sealed class AuthorizerTests
         );
     }
 
+    /// <summary>Bug: a token that may write all services except <c>pay</c> registered <c>PAY</c>.</summary>
+    [Theory]
+    [InlineData("service 'pay' { policy = 'deny' }", "service:write:PAY", false)]
+    [InlineData("service 'pay' { policy = 'deny' }", "service:read:Pay", false)]
+    [InlineData("service 'pay' { policy = 'deny' }", "intention:write:PAY", false)]
+    [InlineData("service 'pay' { policy = 'deny' }", "service:write:PAYS", true)]
+    [InlineData("service 'PAY' { policy = 'deny' }", "service:write:pay", false)]
+    [InlineData("service 'pay' { policy = 'read' }", "service:write:PAY", false)]
+    [InlineData("service 'pay' { policy = 'read' }", "service:read:PAY", true)]
+    [InlineData("service 'pay' { policy = 'deny' } service 'PAY' { policy = 'write' }", "service:write:PAY", true)]
+    [InlineData("service 'pay' { policy = 'deny' } service 'PAY' { policy = 'write' }", "service:write:Pay", false)]
+    [InlineData("service_prefix 'pay' { policy = 'deny' }", "service:write:PAY-eu", false)]
+    [InlineData("service 'kiosk' { policy = 'deny' }", "service:write:\u212aiosk", false)]
+    [InlineData("service 'kiosk' { policy = 'deny' }", "service:write:k\u0130osk", false)]
+    [InlineData("node 'büro' { policy = 'deny' }", "node:write:BÜRO", false)]
+    [InlineData("session 'db' { policy = 'deny' }", "session:write:DB", false)]
+    [InlineData("query 'db' { policy = 'deny' }", "query:write:DB", false)]
+    [InlineData("key 'db' { policy = 'deny' }", "key:write:DB", true)]
+    [InlineData("event 'db' { policy = 'deny' }", "event:write:DB", true)]
+    public void Rule_that_denies_applies_to_every_spelling_of_a_catalog_name(string rules, string query, bool expected)
+    {
+        var parts = query.Split(':');
+        var (resource, access) = (Enum.Parse<AclResource>(parts[0], true), Enum.Parse<AclAccess>(parts[1], true));
+        rules = rules.Replace('\'', '"');
+
+        Assert.Equal(expected, BuildPermissions(true, rules).Allows(resource, access, parts[2]));
+        Assert.Equal(
+            expected,
+            BuildPermissions(false, BuiltinPolicies.ManagementRules, rules).Allows(resource, access, parts[2])
+        );
+    }
+
+    [Theory]
+    [InlineData("WIN-1", true)]
+    [InlineData("win-1", false)]
+    public void Grant_with_capitals_applies_only_to_its_own_spelling(string node, bool expected) =>
+        Assert.Equal(
+            expected,
+            BuildPermissions(false, """node_prefix "WIN-" { policy = "write" } node_prefix "" { policy = "read" }""")
+                .Allows(AclResource.Node, AclAccess.Write, node)
+        );
+
+    [Fact]
+    public void Denial_and_explanation_name_the_rule_for_the_other_spelling()
+    {
+        var name = new string('a', 300);
+        var permissions = BuildPermissions(true, $$"""service "P{{name}}" { policy = "deny" }""");
+
+        Assert.Contains(
+            $"on \"p{name}\". The rule for \"P{name}\" applies to every spelling",
+            permissions.RequireServiceWrite($"p{name}")?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith($"on \"P{name}\"", permissions.RequireServiceWrite($"P{name}")?.Text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"The rule service \"P{name}\" (deny)",
+            permissions.Explain(AclResource.Service, AclAccess.Write, $"p{name}").Reason,
+            StringComparison.Ordinal
+        );
+    }
+
+    /// <summary>Bug: the token of a monitoring system read the private key of a gateway.</summary>
+    [Theory]
+    [InlineData("operator = 'read'", false, false)]
+    [InlineData("operator = 'write'", false, true)]
+    [InlineData("operator = 'read' | mesh = 'read'", false, true)]
+    [InlineData("operator = 'write' | mesh = 'deny'", false, false)]
+    [InlineData("mesh = 'write'", false, true)]
+    [InlineData("", false, false)]
+    [InlineData("operator = 'read'", true, true)]
+    [InlineData("operator = 'deny'", true, false)]
+    public void Operator_read_alone_does_not_read_an_inline_certificate(
+        string policies,
+        bool byDefault,
+        bool expected
+    ) =>
+        Assert.Equal(
+            expected,
+            BuildPermissions(byDefault, policies.Replace('\'', '"').Split('|'))
+                .RequireEntryRead("inline-certificate", "shop")
+                is null
+        );
+
     [Fact]
     public void Management_allows_everything_unless_another_policy_denies_something()
     {

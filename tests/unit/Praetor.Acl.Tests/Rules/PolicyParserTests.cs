@@ -93,6 +93,37 @@ public sealed class PolicyParserTests
         Assert.True(PolicyParser.TryParse(text, out _, out _));
     }
 
+    /// <summary>Bug: the policy was stored, and its token read the secret.</summary>
+    [Theory]
+    [InlineData("keys_prefix 'a' { policy = 'deny' }", "keys_prefix")]
+    [InlineData("key-prefix 'a' { Policy = 'DENY' }", "key-prefix")]
+    [InlineData("namespace 'default' { key_prefix 'a' { policy = 'deny' } }", "namespace")]
+    [InlineData("partition 'p' { namespace 'n' { mesh = 'deny' } }", "partition")]
+    [InlineData("operater = 'deny'", "operater")]
+    [InlineData("mesh_prefix '' { policy = 'deny' }", "mesh_prefix")]
+    [InlineData("intention 'a' { policy = 'deny' }", "intention")]
+    [InlineData("service 'a' { policy = 'write' intention = 'deny' }", "intention")]
+    [InlineData("node 'a' { policy = 'write' intentions = 'deny' }", "intentions")]
+    [InlineData("key_prefix 'a' { policy = 'read' key 'a/b' { policy = 'deny' } }", "key")]
+    [InlineData("{'keys':[{'a':[{'policy':'deny'}]}]}", "keys")]
+    public void Ignored_deny_is_rejected_in_a_new_policy_and_accepted_in_a_stored_one(string text, string key)
+    {
+        text = text.Replace('\'', '"');
+
+        Assert.Contains($": {key}: this key is ignored here", PolicyParser.ValidateNew(text), StringComparison.Ordinal);
+        Assert.True(PolicyParser.TryParse(text, out _, out _));
+    }
+
+    /// <summary>The README of consul-esm recommends the first two rules, and py-consul sends JSON.</summary>
+    [Theory]
+    [InlineData("namespace_prefix '' { acl = 'read' }")]
+    [InlineData("namespace 'foo' { acl = 'read' }")]
+    [InlineData("namespace 'deny' { key 'deny' { policy = 'read' } }")]
+    [InlineData("{'key':{'a':{'policy':'deny'}},'operator':'deny'}")]
+    [InlineData("SERVICE_Prefix 'a' { POLICY = 'Deny' Intentions = 'DENY' } Mesh = 'deny'")]
+    public void Effective_deny_and_ignored_grant_are_accepted(string text) =>
+        Assert.Null(PolicyParser.ValidateNew(text.Replace('\'', '"')));
+
     [Fact]
     public void Every_template_has_valid_rules() =>
         Assert.All(

@@ -245,7 +245,7 @@
   notes: >-
     The private key is stored on the servers and in their snapshots. To keep the key on the gateway's host, use a
     [`file-system-certificate`](file-system-certificate.md).
-  read: "`mesh:read`"
+  read: '`mesh:read`. The rule `operator = "read"` does not grant this.'
   write: "`mesh:write`"
   exampleText: >-
     This example stores a certificate with the name `shop`. Replace the two placeholders with the contents of your PEM
