@@ -6,6 +6,13 @@ namespace Praetor.Acl.Tokens;
 /// <summary>The errors of token resolution, with Consul's texts.</summary>
 internal static class TokenErrors
 {
+    public static readonly RpcError ServerSecret = RpcError.TokenNotFound with
+    {
+        Text =
+            $"{RpcError.TokenNotFound.Text}: the server-management-token works only for calls between servers. "
+            + "Use a token that `praetor acl token list` shows",
+    };
+
     public static readonly RpcError NotBootstrapped = new(
         RpcErrorCode.TokenNotFound,
         $"ACL system must be bootstrapped before making any requests that require authorization: {WellKnownErrors.AclNotFound}"

@@ -92,6 +92,15 @@ public sealed class TokenResolver : IDisposable
     }
 
     /// <summary>
+    /// Returns all permissions if this is the secret with which the servers call each other, and otherwise null.
+    /// <see cref="ResolveAsync"/> rejects that secret, because every snapshot contains it and no list of tokens shows it.
+    /// </summary>
+    public Permissions? ResolveServerSecret(string secret) =>
+        IsEnabled && SecretText.Matches(secret, _seams.State?.UnconfirmedView.ServerSecret ?? "")
+            ? new Permissions(Permissions.ManageAll.Rules, "server-management-token")
+            : null;
+
+    /// <summary>
     /// Identifies the sender of a request for the fair queue, from what this agent knows without waiting.
     /// </summary>
     public ClientId GetClient(string secret, IPAddress? address)
@@ -217,7 +226,7 @@ public sealed class TokenResolver : IDisposable
         var view = _seams.State is { } state ? await state.ViewAsync(cancellationToken) : null;
         if (SecretText.Matches(secret, view?.ServerSecret ?? ""))
         {
-            return new Permissions(Permissions.ManageAll.Rules, "server-management-token");
+            return TokenErrors.ServerSecret;
         }
 
         var lookup = new TokenLookup(secret, view, decisions.Remote, _seams.Datacenter);

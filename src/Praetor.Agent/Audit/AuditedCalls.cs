@@ -71,7 +71,9 @@ public sealed record AuditedCalls(
         {
             Type = AuditEvent.Rpc,
             Id = Audit.NewId(),
-            Caller = Tokens.ResolveAsync(secret, CancellationToken.None).AsTask(),
+            Caller = Tokens.ResolveServerSecret(secret) is { } ofServers
+                ? Task.FromResult(RpcResult.Success(ofServers))
+                : Tokens.ResolveAsync(secret, CancellationToken.None).AsTask(),
             Operation = isRead ? "read" : "write",
             Endpoint = method,
             RemoteAddress = Source,

@@ -74,6 +74,11 @@ public sealed partial class LeafCache
     /// </summary>
     public async ValueTask<CachedReply<IssuedCert>> ReadAsync(LeafQuery query, CancellationToken cancellationToken)
     {
+        if (query.Kind == LeafKind.Server && _tokens.ResolveServerSecret(query.Token) is not null)
+        {
+            return await ReadForServerAsync(query, cancellationToken);
+        }
+
         if (
             !(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var permissions, out var rejection)
         )
@@ -124,6 +129,24 @@ public sealed partial class LeafCache
         {
             _endsWaits = true;
             WakeAllLocked();
+        }
+    }
+
+    /// <summary>The servers' own secret is no ACL token, so it has no rules to check or to watch.</summary>
+    private async ValueTask<CachedReply<IssuedCert>> ReadForServerAsync(
+        LeafQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var key = query.Key;
+        var entry = Enter(key);
+        try
+        {
+            return await ReadAsync(entry, query, cancellationToken);
+        }
+        finally
+        {
+            Leave(key, entry);
         }
     }
 

@@ -1,5 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
@@ -25,10 +27,23 @@ internal sealed class CallerPermissions(TokenResolver tokens, bool namesAuthors)
         var token = (request as IServerRequest)?.Token ?? "";
         var unresolved = tokens.IsEnabled ? Authorizer.DenyAll : Authorizer.ManageAll;
         var caller = new Caller(method.Method.Name, token, unresolved, isStateConfirmed);
+        if (IsCalledByServers(method.Method) && tokens.ResolveServerSecret(token) is { } ofServers)
+        {
+            return method.Run(request, caller with { Permissions = ofServers }, cancellationToken);
+        }
+
         return tokens.IsEnabled && method.ResolvesToken
             ? ResolveAndRunAsync(method, request, caller, cancellationToken)
             : method.Run(request, caller, cancellationToken);
     }
+
+    /// <summary>
+    /// Whether servers send their own secret with a method. Consul does that only to get its leaf certificate. The method
+    /// must decide, because a request that an agent forwards from its HTTP API looks like a call of a server. No HTTP
+    /// endpoint forwards these methods without resolving the token first.
+    /// </summary>
+    private static bool IsCalledByServers(RpcMethod method) =>
+        method == CAMethods.Sign || method == VerificationMethods.LogChecksum;
 
     private async ValueTask<RpcResult<TReply>> ResolveAndRunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,

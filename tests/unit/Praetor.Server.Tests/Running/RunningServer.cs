@@ -244,6 +244,8 @@ internal sealed class RunningServer : IAsyncDisposable
 
     public TokenResolver Tokens => _server.Tokens;
 
+    public string ManagementSecret => _server.ManagementSecret;
+
     /// <summary>Responds to those who follow a service.</summary>
     public ISubscriptions Subscriptions => _server.Subscriptions;
 
