@@ -26,6 +26,7 @@ internal static class ChangeStreamFeature
             epochs,
             core.Raft,
             core.Tokens,
+            new TokenAges(core.Store),
             core.Metrics.CreateChangeStream(history),
             core.Time,
             core.Leaving

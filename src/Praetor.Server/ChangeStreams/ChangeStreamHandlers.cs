@@ -20,6 +20,7 @@ internal sealed class ChangeStreamHandlers(
     HistoryEpochs epochs,
     RaftNode raft,
     TokenResolver tokens,
+    TokenAges ages,
     ChangeStreamMetrics metrics,
     TimeProvider time,
     CancellationToken stopping
@@ -71,6 +72,9 @@ internal sealed class ChangeStreamHandlers(
         using var stopped = stopping.Register(() => deadline.Restart(TimeSpan.Zero));
         var cursor = request.Cursor;
         var indexMin = cursor?.Index ?? 0;
+
+        // Found once for each set of rules, so that an edit that keeps the rules does not reset a waiting stream.
+        ulong? grantIndex = null;
         while (!stopping.IsCancellationRequested)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -102,6 +106,7 @@ internal sealed class ChangeStreamHandlers(
             if (!current.HasSameRules(permissions))
             {
                 permissions = current;
+                grantIndex = null;
             }
             else if (reply is { State: null, Changes: null } && request.MinQueryIndex > 0 && !deadline.IsOver)
             {
@@ -120,13 +125,17 @@ internal sealed class ChangeStreamHandlers(
 
         return Stopping;
 
-        ChangeStreamReply? TryRead() =>
-            history.FindWindow(table, cursor?.Index ?? 0) is { } window && window.Index >= indexMin
-                ? new HistoryReader<T>(window, subject, permissions, history.ChangeBytesMax).Read(
-                    cursor,
-                    request.StateAfter
-                )
-                : null;
+        ChangeStreamReply? TryRead()
+        {
+            if (history.FindWindow(table, cursor?.Index ?? 0) is not { } window || window.Index < indexMin)
+            {
+                return null;
+            }
+
+            grantIndex ??= ages.FindGrantIndex(permissions, window.Index);
+            var reader = new HistoryReader<T>(window, subject, permissions, history.ChangeBytesMax);
+            return reader.Read(cursor, request.StateAfter, grantIndex.Value);
+        }
     }
 
     /// <summary>Performs step 1, and returns the index that the server had to reach.</summary>

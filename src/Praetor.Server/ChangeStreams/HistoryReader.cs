@@ -20,7 +20,8 @@ internal readonly struct HistoryReader<T>(
 
     private readonly ulong _scope = subject.ComputeScope(permissions);
 
-    public ChangeStreamReply Read(ChangeStreamCursor? cursor, ByteString stateAfter)
+    /// <param name="grantIndex">The result of <see cref="TokenAges.FindGrantIndex"/>.</param>
+    public ChangeStreamReply Read(ChangeStreamCursor? cursor, ByteString stateAfter, ulong grantIndex)
     {
         if (cursor is null or { Scope: 0 })
         {
@@ -32,7 +33,7 @@ internal readonly struct HistoryReader<T>(
             return Reset(ResetReasons.Restore);
         }
 
-        if (cursor.Scope != _scope)
+        if (cursor.Scope != _scope || cursor.Index < grantIndex)
         {
             return Reset(ResetReasons.Permissions);
         }

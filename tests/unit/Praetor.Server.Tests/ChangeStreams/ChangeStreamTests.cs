@@ -176,6 +176,72 @@ public sealed class ChangeStreamTests
             Assert.Equal(RpcErrorCode.PermissionDenied, denied.Error?.Code);
         });
 
+    /// <summary>Bug: a token lowered the index in its cursor, and read a password that had been deleted earlier.</summary>
+    [Theory]
+    [InlineData("token")]
+    [InlineData("role")]
+    [InlineData("policy")]
+    [InlineData("deleted policy")]
+    public void Cursor_from_before_a_grant_does_not_reveal_deleted_values(string grantedBy) =>
+        Run(async server =>
+        {
+            const string Grant = """key_prefix "app/" { policy = "list" }""";
+            var policy = await SetAsync(new() { Name = "p", Rules = grantedBy == "policy" ? "" : Grant });
+            var denial = await SetAsync(new() { Name = "d", Rules = """key "app/secret" { policy = "deny" }""" });
+            AclLink[] links =
+                grantedBy == "deleted policy"
+                    ? [new() { ID = policy.ID }, new() { ID = denial.ID }]
+                    : [new() { ID = policy.ID }];
+            var role = await SetRoleAsync(new() { Name = "r", Policies = grantedBy == "role" ? [] : links });
+            var token = await CreateAsync();
+            var before = await ContinueAsync(server, First);
+            await PutAsync(server, "app/secret");
+            var during = await ContinueAsync(server, before);
+            await server.CallAsync(KvMethods.Apply, new() { Token = Root, Op = KvOp.DeleteTree });
+            switch (grantedBy)
+            {
+                case "token":
+                    token = await CreateAsync();
+                    break;
+                case "role":
+                    await SetRoleAsync(role with { Policies = links });
+                    break;
+                case "policy":
+                    await SetAsync(policy with { Rules = Grant });
+                    break;
+                default:
+                    await server.CallAsync(AclMethods.PolicyDelete, new() { Token = Root, PolicyID = denial.ID });
+                    break;
+            }
+
+            var own = await ContinueAsync(server, First with { Token = token.SecretID });
+            var changes = own with { Cursor = own.Cursor! with { Index = before.Cursor!.Index } };
+            var page = own with { Cursor = own.Cursor with { Index = during.Cursor!.Index }, StateAfter = "app/a" };
+
+            Assert.True(await ReadAsync(server, changes) is { Reset: ResetReasons.Permissions, Changes: null });
+            Assert.True(await ReadAsync(server, page) is { Reset: ResetReasons.Permissions, State.Entries: [] });
+            await SetAsync(new() { Name = "unrelated" });
+            await PutAsync(server, "app/a");
+            Assert.Single((await ReadAsync(server, own)).Changes!);
+
+            Task<AclPolicy> SetAsync(AclPolicy written) =>
+                server.CallAsync(AclMethods.PolicySet, new() { Token = Root, Policy = written });
+
+            Task<AclRole> SetRoleAsync(AclRole written) =>
+                server.CallAsync(AclMethods.RoleSet, new() { Token = Root, Role = written });
+
+            Task<AclToken> CreateAsync() =>
+                server.CallAsync(
+                    AclMethods.TokenSet,
+                    new()
+                    {
+                        Token = Root,
+                        Create = true,
+                        AclToken = new() { Roles = [new() { ID = role.ID }] },
+                    }
+                );
+        });
+
     [Fact]
     public void Token_without_permissions_cannot_switch_the_history_on() =>
         Run(async server =>
