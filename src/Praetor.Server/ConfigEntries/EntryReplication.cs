@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
@@ -10,6 +11,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.Intentions;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
+using Praetor.Server.Versions;
 using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
@@ -21,7 +23,8 @@ internal sealed partial class EntryReplication(
     RequestForwarding forwarding,
     IntentionMigration intentions,
     ServerSettings settings,
-    AgentTokens tokens,
+    TokenResolver tokens,
+    VersionLimits versions,
     ReplicationMetrics metrics,
     Jitter jitter,
     TimeProvider time,
@@ -34,6 +37,11 @@ internal sealed partial class EntryReplication(
     [
         .. ConfigEntryKinds.All.Except([ConfigEntryKinds.ExportedServices, ConfigEntryKinds.BoundApiGateway]),
     ];
+
+    private static readonly RpcError Unreadable = RpcError.Invalid(
+        "the replication token may not read this config entry, so this datacenter keeps a copy that may be outdated. "
+            + "Grant the token operator:write, and read access to all services and their intentions"
+    );
 
     private readonly RateLimitedLog _filtered = new(time, TimeSpan.FromMinutes(10));
 
@@ -56,10 +64,10 @@ internal sealed partial class EntryReplication(
     /// <returns>The primary's index up to which replication is complete.</returns>
     private async ValueTask<RpcResult<ulong>> RoundAsync(ulong index, CancellationToken cancellationToken)
     {
-        var token = tokens[AgentTokenKind.Replication];
+        var token = tokens.AgentTokens[AgentTokenKind.Replication];
         if (token.Length == 0 && settings.Acl is { Enabled: true, AllowsByDefault: false })
         {
-            // The primary would return a filtered list, and this datacenter would delete the omitted config entries.
+            // The primary would return a filtered list, without saying so to a client that has no token.
             return RpcError.Invalid("no replication token is set");
         }
 
@@ -95,9 +103,22 @@ internal sealed partial class EntryReplication(
         }
 
         var local = store.View().ConfigEntries(null).Value;
-        RpcError? failure = null;
-        foreach (var change in EntryDifference.Between(local, primary.Entries, Kinds))
+        var (wanted, failure) = OlderIntentions.Adapt(primary.Entries, versions.Usable);
+
+        // The primary does not tell a client without a token that it has filtered a list.
+        var mayBeFiltered = primary.ResultsFilteredByAcls || (token.Length == 0 && settings.Acl.Enabled);
+        foreach (var change in EntryDifference.Between(local, wanted, Kinds))
         {
+            if (
+                change.Op == ConfigEntryOp.Delete
+                && mayBeFiltered
+                && await ConfirmDeletionAsync(change.Entry, token, cancellationToken) is { } doubt
+            )
+            {
+                failure ??= Named(change.Entry, doubt);
+                continue;
+            }
+
             var written = await proposals.ProposeConditionalAsync(
                 MessageType.ConfigEntry,
                 change with
@@ -110,16 +131,57 @@ internal sealed partial class EntryReplication(
             // A rejected config entry may depend on a later one in this round. The next round then writes it.
             if (written.Error is { } rejection)
             {
-                failure ??= rejection with
-                {
-                    Text = $"{change.Entry.Kind} {GoQuote.Quote(change.Entry.Name)}: {rejection.Text}",
-                };
+                failure ??= Named(change.Entry, rejection);
             }
         }
 
         failure ??= await intentions.EntriesReplicatedAsync(primary.Index, token, cancellationToken);
         return failure is { } first ? first : primary.Index;
     }
+
+    /// <summary>
+    /// Returns null if the primary datacenter confirms that a config entry no longer exists. The local copy of the token's
+    /// policies cannot decide that, because it may be older than the list. It only saves requests that would be denied.
+    /// </summary>
+    private async ValueTask<RpcError?> ConfirmDeletionAsync(
+        ConfigEntry entry,
+        string token,
+        CancellationToken cancellationToken
+    )
+    {
+        var resolved = await tokens.ResolveAsync(token, cancellationToken);
+        if (resolved.TryGet(out var permissions, out _) && !permissions.CanRead(entry))
+        {
+            return Unreadable;
+        }
+
+        var request = new ConfigEntryQuery
+        {
+            Token = token,
+            Datacenter = settings.PrimaryDatacenter,
+            Kind = entry.Kind,
+            Name = entry.Name,
+        };
+        var result = await forwarding.ToDatacenterAsync(
+            settings.PrimaryDatacenter,
+            ConfigEntryMethods.Get,
+            request,
+            cancellationToken
+        );
+        if (!result.TryGet(out var reply, out var error))
+        {
+            return error.Kind == RpcErrorKind.PermissionDenied ? Unreadable : error;
+        }
+
+        // If the spelling has changed, the list has the new spelling, and this round writes it.
+        return reply.Entry?.Name == entry.Name ? RpcError.Invalid("it was written again during the round") : null;
+    }
+
+    private static RpcError Named(ConfigEntry entry, RpcError error) =>
+        error with
+        {
+            Text = $"{entry.Kind} {GoQuote.Quote(entry.Name)}: {error.Text}",
+        };
 
     [LoggerMessage(
         EventId = 5901,
@@ -132,7 +194,7 @@ internal sealed partial class EntryReplication(
         EventId = 5902,
         Level = LogLevel.Warning,
         Message = "the replication token lacks permission to read all config entries, "
-            + "and this datacenter deletes the config entries that the token cannot read. "
+            + "so this datacenter does not create, update or delete the others. "
             + "Grant the token operator:write, and read access to all services and their intentions: "
             + "primary_datacenter={Datacenter}"
     )]
