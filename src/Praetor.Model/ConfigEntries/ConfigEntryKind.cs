@@ -29,7 +29,7 @@ public abstract class ConfigEntryKind(string name)
     public abstract string? Validate(ConfigEntry entry);
 
     /// <summary>
-    /// Whether the config entry sets a field that its record type lacks. Such fields appear in the JSON too.
+    /// Whether the config entry sets a field that its record type lacks, at any depth.
     /// </summary>
     public abstract bool HasUnknownFields(ConfigEntry entry);
 
@@ -63,7 +63,7 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
     public override string? Validate(ConfigEntry entry) => entry.As<T>().Fault();
 
     public override bool HasUnknownFields(ConfigEntry entry) =>
-        !UntypedEntryJson.IsEmpty(new MsgPackReader(ExtractUnknownFields(entry).Encoded));
+        UnknownFields.AreIn(entry.Content.Encoded, EncodedRecord.From(entry.As<T>()).Encoded);
 
     private static EncodedRecord ExtractUnknownFields(ConfigEntry entry) =>
         entry.Content.Without(EncodedRecord.From(entry.As<T>()));

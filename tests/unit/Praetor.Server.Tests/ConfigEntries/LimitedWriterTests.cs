@@ -291,6 +291,44 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         );
     }
 
+    /// <summary>Bug: only the top level was checked, and a later version would have obeyed the stored field.</summary>
+    [Theory]
+    [InlineData("service-defaults", "'MeshGateway':{'Mode':'local'}", "MeshGateway")]
+    [InlineData("service-defaults", "'UpstreamConfig':{'Defaults':{'Protocol':'http'}}", "UpstreamConfig.Defaults")]
+    [InlineData("service-resolver", "'Subsets':{'v1':{'OnlyPassing':true}}", "Subsets.v1")]
+    [InlineData(
+        "service-defaults",
+        "'Expose':{'Paths':[{'Path':'/a','LocalPathPort':1,'ListenerPort':2}]}",
+        "Expose.Paths[]"
+    )]
+    public async Task Nested_unknown_field_needs_mesh_write_unless_it_is_empty(string kind, string fields, string path)
+    {
+        var entry = Entry(kind, "web", fields);
+
+        Assert.Contains(
+            "does not know",
+            (await _server.TryWriteAsync(With("x"), _web))?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Null(await _server.TryWriteAsync(With(""), _web));
+        Assert.Null(await _server.TryWriteAsync(With("x"), Root));
+
+        ConfigEntry With(string value) => entry with { Content = Add(entry.Content, path.Split('.'), value) };
+
+        static EncodedRecord Add(EncodedRecord record, string[] steps, string value)
+        {
+            if (steps is not [var step, .. var rest])
+            {
+                return record.With("Later"u8, value);
+            }
+
+            var name = Encoding.UTF8.GetBytes(step.TrimEnd('[', ']'));
+            return step.EndsWith(']')
+                ? record.With(name, [.. record.Records(name).Select(it => Add(it, rest, value))])
+                : record.WithEncoded(name, Add(record.Record(name) ?? EncodedRecord.Empty, rest, value).Encoded);
+        }
+    }
+
     [Theory]
     [InlineData("service-defaults", "'ExternalSNI':'LONG'")]
     [InlineData("service-router", "'Routes':[{'Destination':{'Namespace':'LONG'}}]")]
