@@ -126,8 +126,7 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         var isSent = !AreSame(_list.Sent, list);
         foreach (var subject in _services.Values)
         {
-            // The importer removes everything that the list does not cover, including the proxies of a name that is
-            // exported only for the mesh.
+            // The importer removes everything that the list does not cover.
             if (isSent && !ExportedInstances.IsKeptBy(plan.Listed, subject.Id))
             {
                 subject.Sent = null;

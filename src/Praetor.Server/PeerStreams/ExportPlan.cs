@@ -29,7 +29,11 @@ internal sealed class ExportPlan
     public ExportPlan(StateView view, WatchSet? watch, string datacenter, string peer)
     {
         var exports = new Exports(view, watch, datacenter);
-        var (names, meshNames) = exports.To(peer);
+        var exported = exports.To(peer);
+
+        // Consul does not list a name that is exported only for the mesh. The importer then removes the name's proxies
+        // whenever it receives the list.
+        var (names, meshNames) = (exported.All, exported.MeshNames);
         (Names, Listed, _entriesVersion) = (names, names.ToHashSet(NameCase.Comparer), ReadEntriesVersion(view));
         if (meshNames.Count == 0 || view.ClusterId(watch).Value is not { } cluster)
         {

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Catalog;
@@ -32,8 +33,6 @@ internal sealed partial class PeeringRemoval(
     private const int NodesPerEntry = 128;
     private const int InstancesPerEntry = 2048;
 
-    // As in Consul, the rate is limited so that removing a large peer does not starve other writes.
-    private static readonly QueryRate Rate = new(PerSecond: 10, BurstMax: 5);
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromSeconds(5));
 
     private static readonly RpcError StreamIsOpen = new(
@@ -43,12 +42,16 @@ internal sealed partial class PeeringRemoval(
 
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1));
 
+    // As in Consul, the rate of log entries is limited so that removing a large peer does not starve other writes. A round
+    // that only waits costs nothing, because clients read a peering right after they have deleted it.
+    private readonly TokenBucket _writes = new(perSecond: 10, burst: 10, time);
+
     // Serves as the query index, because QueryFollower pauses for a second if the index does not change.
     private ulong _rounds;
 
     public void AddTo(LeaderTasks tasks)
     {
-        var follower = new QueryFollower(Retries, jitter: null, time) { Rate = static () => Rate };
+        var follower = new QueryFollower(Retries, jitter: null, time);
         tasks.Add("peering-removal", term => follower.RunAsync((_, ended) => RoundAsync(ended), term));
     }
 
@@ -67,6 +70,11 @@ internal sealed partial class PeeringRemoval(
         if (left.Find(it => !streams.IsConnected(it.Id)) is not { } peering)
         {
             return StreamIsOpen;
+        }
+
+        if (_writes.TryReserve(TimeSpan.MaxValue) is { Ticks: > 0 } pause)
+        {
+            await Task.Delay(pause, time, term);
         }
 
         if (await RemoveNextAsync(peering, term) is not { } error)

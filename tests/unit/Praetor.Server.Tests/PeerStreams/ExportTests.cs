@@ -109,9 +109,9 @@ public sealed class ExportTests
             cluster: Cluster
         );
 
-    /// <summary>An importer removes them with each list, which does not name them.</summary>
+    /// <summary>Bug: the importer removed the service's proxies with each list, because the list omitted the name.</summary>
     [Fact]
-    public void Proxies_of_a_mesh_only_service_are_resent_after_each_exported_service_list() =>
+    public void List_of_exported_services_names_a_service_that_exists_only_in_the_mesh() =>
         PlayedPeer.Run(static async peer =>
         {
             await peer.Server.AddAsync(Gateway);
@@ -122,13 +122,9 @@ public sealed class ExportTests
             await peer.Server.RegisterAsync("n1", "web");
             await peer.PassAsync();
 
-            Assert.Contains(
-                "alias-sidecar-proxy",
-                peer.Received.OfType<PeerResponse>()
-                    .Reverse()
-                    .TakeWhile(static it => it.Url != ResourceUrls.Names)
-                    .Select(static it => it.Id)
-            );
+            var lists = peer.Received.OfType<PeerResponse>().Select(static it => it.Resource).OfType<NamesResource>();
+            Assert.Equal(["alias", "web"], lists.Last().Names);
+            Assert.Single(Last(peer, "alias-sidecar-proxy"));
         });
 
     [Fact]
