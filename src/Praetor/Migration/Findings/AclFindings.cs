@@ -2,6 +2,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
+using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Migration.Findings;
 
@@ -20,6 +21,8 @@ internal static class AclFindings
                 .. (cluster.Acls?.LegacyTokens ?? []).Select(ReportLegacyToken),
                 .. (cluster.Acls?.Policies ?? []).Select(CheckPolicy).OfType<Finding>(),
                 .. CheckSpellings(cluster),
+                .. permissions is null ? [] : CheckRulesForOtherSpellings(cluster, permissions),
+                .. permissions is null ? [] : CheckCertificateReaders(cluster, permissions),
             ];
 
     /// <summary>
@@ -119,4 +122,50 @@ internal static class AclFindings
             "The names differ only in case. Praetor also checks a token's permission for the spelling that is stored, so it can deny a request that Consul allows.",
             "Use one spelling in all registrations and config entries, or give the tokens the same permission for each spelling."
         );
+
+    /// <summary>Finds the registered names that a token may write in Consul only because of their case.</summary>
+    private static IEnumerable<Finding> CheckRulesForOtherSpellings(
+        ClusterInventory cluster,
+        TokenPermissions permissions
+    )
+    {
+        var names = cluster
+            .Services.Select(static it => (Resource: AclResource.Service, Name: it.Service))
+            .Concat(cluster.Nodes.Select(static it => (Resource: AclResource.Node, it.Name)))
+            .Distinct()
+            .ToList();
+
+        // Tokens from logins are numerous, and share their rules.
+        return from tokens in permissions.All.GroupBy(static it => it.RulesHash)
+            from it in names
+            where tokens.First().IsDeniedByOtherSpelling(it.Resource, AclAccess.Write, it.Name)
+            select new Finding(
+                Severity.WouldBreak,
+                Areas.Acl,
+                $"{it.Resource.Name} {GoQuote.Quote(it.Name)}, if it is registered with {Describe(tokens.First())}",
+                "The token has a rule that does not allow writing another spelling of this name. Praetor applies that rule to every spelling, so it would deny the registration.",
+                "Add a rule for exactly this spelling to the token's policy, or choose another name."
+            );
+    }
+
+    /// <summary>Finds the tokens of API gateways that read their certificates with <c>operator:read</c>.</summary>
+    private static IEnumerable<Finding> CheckCertificateReaders(
+        ClusterInventory cluster,
+        TokenPermissions permissions
+    ) =>
+        from certificate in cluster.Entries.Where(static it => it.Kind == ConfigEntryKinds.InlineCertificate).Take(1)
+        from token in permissions.All
+        where token.Allows(AclResource.Mesh, AclAccess.Read, "") && !token.CanRead(certificate)
+        from gateway in cluster.Entries
+        where gateway.Kind == ConfigEntryKinds.ApiGateway && token.RequireServiceWrite(gateway.Name) is null
+        select new Finding(
+            Severity.WouldBreak,
+            Areas.Acl,
+            $"api-gateway {GoQuote.Quote(gateway.Name)}, if it runs with {Describe(token)}",
+            "The token may read inline certificates only through operator:read. In Praetor, that permission does not reveal private keys, so the gateway could not serve TLS.",
+            "Add the rule `mesh = \"read\"` to the token's policy."
+        );
+
+    private static string Describe(Authorizer token) =>
+        token.Token is { } stored ? TokenPermissions.DescribeToken(stored) : "a token";
 }

@@ -42,8 +42,18 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
             "http.md"
         ),
         new(
+            "Host names of the HTTP API",
+            "Over plain HTTP on a loopback address, Praetor rejects a public DNS name in the Host header. If a local reverse proxy forwards such a name, list it in http_config.allowed_hosts.",
+            "http.md"
+        ),
+        new(
+            "Transactions and deletions",
+            "An invalid cas fails its whole transaction, and a transaction cannot evade a lock delay. A deletion of exported-services must name the primary datacenter.",
+            "servers.md"
+        ),
+        new(
             "The tokens that clients use",
-            "Replacing a record needs permission for that record, and every request for a leaf certificate needs service:write.",
+            "Replacing a record needs permission for that record, and every request for a leaf certificate needs service:write. Reading an inline certificate needs more than operator:read.",
             "access-control.md"
         ),
         new(

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Xunit;
 
@@ -45,6 +46,55 @@ public sealed class AclFindingsTests : IDisposable
         (
             await _consul.WithToken("edge", rules).WithServices(("mesh-gateway", name, NoProxy)).CheckAsync()
         ).AssertClean();
+
+    [Fact]
+    public async Task Service_that_a_token_writes_only_because_of_its_case_would_break()
+    {
+        const string Rules = """service_prefix "" { policy = "write" } service "pay" { policy = "deny" }""";
+        _consul.WithToken("team", Rules).WithServices(("", "PAY", NoProxy), ("", "Shop", NoProxy));
+
+        (await _consul.CheckAsync()).AssertOnly(
+            "would-break",
+            "service \"PAY\", if it is registered with token id-team",
+            "every spelling"
+        );
+    }
+
+    [Fact]
+    public async Task Gateway_that_reads_its_certificate_with_operator_read_would_break()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest(
+            "CN=shop.example",
+            key,
+            HashAlgorithmName.SHA256
+        ).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(100));
+        var fields = new JsonObject
+        {
+            ["Certificate"] = certificate.ExportCertificatePem(),
+            ["PrivateKey"] = key.ExportPkcs8PrivateKeyPem(),
+        };
+        _consul
+            .WithToken("edge", WritesEdge + "\noperator = \"read\"")
+            .WithToken("mesh", WritesEdge + "\nmesh = \"read\"")
+            .WithToken("monitoring", "operator = \"read\"")
+            .WithEntry("inline-certificate", "shop", fields.ToJsonString()[1..^1])
+            .WithEntry("api-gateway", "edge", """ "Listeners":[{"Name":"a","Port":80,"Protocol":"http"}] """);
+
+        (await _consul.CheckAsync()).AssertOnly(
+            "would-break",
+            "api-gateway \"edge\", if it runs with token id-edge",
+            "operator:read"
+        );
+    }
+
+    [Fact]
+    public async Task Policy_with_an_ignored_deny_rule_is_reported() =>
+        (await _consul.WithPolicy("typo", """keys "a" { policy = "deny" }""").CheckAsync()).AssertOnly(
+            "behaves-differently",
+            "policy \"typo\"",
+            "would have no effect"
+        );
 
     [Fact]
     public async Task Permission_from_a_role_counts()
