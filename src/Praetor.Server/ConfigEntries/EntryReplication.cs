@@ -102,8 +102,13 @@ internal sealed partial class EntryReplication(
             LogFiltered(logger, settings.PrimaryDatacenter);
         }
 
-        var local = store.View().ConfigEntries(null).Value;
-        var (wanted, failure) = OlderIntentions.Adapt(primary.Entries, versions.Usable);
+        var view = store.View();
+        var local = view.ConfigEntries(null).Value;
+        var (wanted, failure) = OlderIntentions.Adapt(
+            primary.Entries,
+            versions.Usable,
+            isStored: it => it.Hash != 0 && view.ConfigEntry(null, it.Kind, it.Name).Value?.Hash == it.Hash
+        );
 
         // The primary does not tell a client without a token that it has filtered a list.
         var mayBeFiltered = primary.ResultsFilteredByAcls || (token.Length == 0 && settings.Acl.Enabled);

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Rpc;
@@ -13,10 +14,16 @@ namespace Praetor.Server.ConfigEntries;
 /// </summary>
 internal static class OlderIntentions
 {
+    /// <param name="entries">The config entries of the primary datacenter.</param>
+    /// <param name="level">The features that this datacenter accepts.</param>
+    /// <param name="isStored">
+    /// Whether this datacenter already has exactly that config entry. A Consul leader can store more than the level allows.
+    /// </param>
     /// <returns>All config entries, and an error that names the first one that was rewritten.</returns>
     public static (IReadOnlyList<ConfigEntry> Entries, RpcError? Loss) Adapt(
         IReadOnlyList<ConfigEntry> entries,
-        FeatureLevel level
+        FeatureLevel level,
+        Func<ConfigEntry, bool> isStored
     )
     {
         if (level >= FeatureLevel.AllFeatures)
@@ -35,13 +42,15 @@ internal static class OlderIntentions
                 entry.Kind != ConfigEntryKinds.ServiceIntentions
                 || FeatureSearch.In(entry) is not { } used
                 || used.Level <= level
+                || isStored(entry)
+                || TryRewrite(entry, groups, level) is not { } rewritten
             )
             {
                 adapted.Add(entry);
                 continue;
             }
 
-            adapted.Add(Rewrite(entry, groups, level));
+            adapted.Add(rewritten);
             loss ??= RpcError.Invalid(
                 $"{entry.Kind} {GoQuote.Quote(entry.Name)} uses {used.MissingIn(level)}, which cluster {level} lacks. "
                     + "This datacenter denies each source whose HTTP permissions it cannot store. "
@@ -50,6 +59,19 @@ internal static class OlderIntentions
         }
 
         return (adapted, loss);
+    }
+
+    private static ConfigEntry? TryRewrite(ConfigEntry entry, ILookup<string, ConfigEntry> groups, FeatureLevel level)
+    {
+        try
+        {
+            return Rewrite(entry, groups, level);
+        }
+        catch (WireFormatException)
+        {
+            // The version gate rejects a config entry that cannot be decoded, and the round reports that rejection.
+            return null;
+        }
     }
 
     private static ConfigEntry Rewrite(ConfigEntry entry, ILookup<string, ConfigEntry> groups, FeatureLevel level)

@@ -33,7 +33,7 @@ public sealed class OlderIntentionsTests
     {
         var level = FeatureLevel.FromVersion(ClusterVersions.Consul, release);
 
-        var (entries, loss) = OlderIntentions.Adapt(Primary, level);
+        var (entries, loss) = OlderIntentions.Adapt(Primary, level, static _ => false);
 
         Assert.Equal(
             [("old", "", ""), ("new", "", action), ("web", "east", "allow"), ("web", "west", "deny")],
@@ -45,5 +45,14 @@ public sealed class OlderIntentionsTests
 
     [Fact]
     public void Nothing_is_rewritten_at_version_1() =>
-        Assert.Equal((Primary, null), OlderIntentions.Adapt(Primary, FeatureLevel.V1));
+        Assert.Equal((Primary, null), OlderIntentions.Adapt(Primary, FeatureLevel.V1, static _ => false));
+
+    [Fact]
+    public void Config_entry_that_a_Consul_leader_has_already_stored_is_not_rewritten()
+    {
+        var (entries, loss) = OlderIntentions.Adapt(Primary, FeatureLevel.Consul116, static _ => true);
+
+        Assert.Equal(Primary, entries);
+        Assert.Null(loss);
+    }
 }

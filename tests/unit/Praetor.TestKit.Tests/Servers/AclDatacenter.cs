@@ -38,8 +38,11 @@ internal sealed class AclDatacenter(ServerWorld world, string name)
     public static void Run(Func<AclDatacenter, Task> test, AclSettings? acl = null) => Run(1, all => test(all[0]), acl);
 
     /// <summary>Runs a test with a primary and a secondary datacenter.</summary>
-    public static void Run(Func<AclDatacenter, AclDatacenter, Task> test, AclSettings? acl = null) =>
-        Run(2, all => test(all[0], all[1]), acl);
+    public static void Run(
+        Func<AclDatacenter, AclDatacenter, Task> test,
+        AclSettings? acl = null,
+        bool hasMesh = false
+    ) => Run(2, all => test(all[0], all[1]), acl, hasMesh);
 
     public void ReplicateWith(string secret) =>
         Slots.ToList().ForEach(slot => slot.Tokens.Set(AgentTokenKind.Replication, secret));
@@ -134,12 +137,18 @@ internal sealed class AclDatacenter(ServerWorld world, string name)
         await UntilLeaderAsync();
     }
 
-    private static void Run(int count, Func<AclDatacenter[], Task> test, AclSettings? acl)
+    private static void Run(int count, Func<AclDatacenter[], Task> test, AclSettings? acl, bool hasMesh = false)
     {
         using var measurements = new Measurements();
         var world = new ServerWorld(seed: 17, count)
         {
-            Configure = settings => settings with { PrimaryDatacenter = "dc1", Acl = acl ?? Settings },
+            Configure = settings =>
+                settings with
+                {
+                    PrimaryDatacenter = "dc1",
+                    Acl = acl ?? Settings,
+                    CA = hasMesh ? MeshClient.BuiltIn(256) : settings.CA,
+                },
             Measurements = measurements,
         };
         var all = Enumerable.Range(1, count).Select(number => new AclDatacenter(world, $"dc{number}")).ToArray();

@@ -1,6 +1,7 @@
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
@@ -97,6 +98,51 @@ public sealed class HeldSecondaryTests
                 Assert.Equal("", (await FindAsync(secondary, limited.SecretID))?.Detail);
                 Assert.Null(await FindAsync(secondary, unprivileged.SecretID));
             }
+        );
+
+    /// <summary>Bug: one newer field kept all deny intentions of a service out of the secondary datacenter.</summary>
+    [Fact]
+    public void Source_with_a_newer_permission_is_denied_until_the_release() =>
+        AclDatacenter.Run(
+            async (primary, secondary) =>
+            {
+                await secondary.UntilEqualsAsync(primary);
+                await SetHoldAsync(secondary, isHeld: true);
+                var http = new ServiceDefaults { Name = "db", Protocol = "http" };
+                var denial = new PermissionRule
+                {
+                    Action = "deny",
+                    Http = new() { Header = [new() { Name = "a", Contains = "b" }] },
+                };
+                var intentions = new ServiceIntentions
+                {
+                    Name = "db",
+                    Sources = [new() { Name = "api", Permissions = [denial] }, new() { Name = "web", Action = "deny" }],
+                };
+
+                await primary.CallAsync(
+                    ConfigEntryMethods.Apply,
+                    new(ConfigEntry.Create(http.Kind, http)) { Token = Management }
+                );
+                await primary.CallAsync(
+                    ConfigEntryMethods.Apply,
+                    new(ConfigEntry.Create(intentions.Kind, intentions)) { Token = Management }
+                );
+
+                await UntilReportedAsync(secondary, "configuration entries");
+                Assert.True(await ReadAsync() is [{ Action: "deny", Permissions: null }, { Action: "deny" }]);
+                await SetHoldAsync(secondary, isHeld: false);
+                await primary.World.UntilAsync(
+                    "the permission is replicated",
+                    async () => await ReadAsync() is [{ Permissions: [_] }, _]
+                );
+
+                async Task<IReadOnlyList<IntentionSource>?> ReadAsync() =>
+                    (await secondary.CallAsync(ConfigEntryMethods.Get, new() { Kind = intentions.Kind, Name = "db" }))
+                        .Entry?.As<ServiceIntentions>()
+                        .Sources;
+            },
+            hasMesh: true
         );
 
     [Fact]
