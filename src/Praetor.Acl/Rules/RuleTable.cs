@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Bytes;
@@ -8,13 +7,10 @@ namespace Praetor.Acl.Rules;
 
 /// <summary>
 /// The rules of a token for one resource, merged from all its policies. A look-up is a binary search and allocates
-/// nothing.
+/// nothing, unless it must convert the name to lower case.
 /// </summary>
 internal sealed class RuleTable
 {
-    // Longer names are converted to lower case on the heap.
-    private const int NameBytesOnStack = 256;
-
     // Both arrays are sorted by name, and have at most one rule per name.
     private readonly Rule[] _exact;
     private readonly Rule[] _prefixes;
@@ -55,11 +51,7 @@ internal sealed class RuleTable
     /// <summary>Like <see cref="Find"/>, but compares the name and the rules as <see cref="NameCase"/> does.</summary>
     public Rule? FindIgnoringCase(ReadOnlySpan<byte> name)
     {
-        Span<byte> lower = stackalloc byte[NameBytesOnStack];
-        var found =
-            Ascii.ToLower(name, lower, out var length) == OperationStatus.Done
-                ? LowerCase.Find(lower[..length])
-                : LowerCase.Find(Lower(name).Span);
+        var found = LowerCase.Find(IsLowerAscii(name) ? name : Lower(name).Span);
         return found?.Original ?? found;
     }
 

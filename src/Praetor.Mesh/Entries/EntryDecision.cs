@@ -11,7 +11,7 @@ public static class EntryDecision
 {
     // Unknown fields are returned to clients without validation. A field without a JSON form breaks every listing of
     // the kind, and a Go client mistakes a field "name" for the config entry's name. A later version that
-    // knows a field would also obey it, although nobody has checked its permissions.
+    // knows a field would also obey it, although no server has checked its permissions.
     private const string UnknownFields =
         "The entry has a field that this version does not know, which needs mesh:write";
 
