@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using Praetor.Foundation.Wire;
 
 namespace Praetor.Acl.Jwt;
 
@@ -73,8 +74,10 @@ public sealed class SignedToken
             ? throw new AuthMethodException(
                 $"illegal base64 data at input byte {(illegal >= 0 ? illegal : text.Length - 1)}"
             )
-            : Convert.FromBase64String(
-                text.Replace('-', '+').Replace('_', '/').PadRight((text.Length + 3) / 4 * 4, '=')
+            : GoBase64.Decode(
+                Encoding.ASCII.GetBytes(
+                    text.Replace('-', '+').Replace('_', '/').PadRight((text.Length + 3) / 4 * 4, '=')
+                )
             );
     }
 }

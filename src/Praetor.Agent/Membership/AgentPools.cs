@@ -70,7 +70,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     /// <exception cref="StorageException">The disk fails.</exception>
     public static async ValueTask SaveKeysAsync(IDisk disk, IReadOnlyList<string> keys, bool isServer)
     {
-        byte[][] decoded = [.. keys.Select(Convert.FromBase64String)];
+        byte[][] decoded = [.. keys.Select(KeyringFile.DecodeKey)];
         if (isServer)
         {
             await KeyringFile.SaveAsync(disk, WanKeyring, decoded);

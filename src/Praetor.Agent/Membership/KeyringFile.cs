@@ -3,6 +3,7 @@ using System.Text.Json;
 using Microsoft.Extensions.Logging;
 using Praetor.Configuration;
 using Praetor.Foundation.Storage;
+using Praetor.Foundation.Wire;
 using Praetor.Gossip.Encryption;
 
 namespace Praetor.Agent.Membership;
@@ -25,7 +26,7 @@ internal static partial class KeyringFile
     /// <exception cref="StorageException">The file cannot be read or written, or is not a keyring.</exception>
     public static async ValueTask<Keyring?> LoadAsync(IDisk? disk, string path, string configured)
     {
-        byte[]? first = configured.Length > 0 ? Convert.FromBase64String(configured) : null;
+        byte[]? first = configured.Length > 0 ? DecodeKey(configured) : null;
         if (disk is null || (first is null && !disk.FileExists(path)))
         {
             return first is null ? null : Make(first, [], path);
@@ -46,7 +47,7 @@ internal static partial class KeyringFile
         if (
             configured.Length > 0
             && ring is not null
-            && !ring.Keys.Any(key => key.AsSpan().SequenceEqual(Convert.FromBase64String(configured)))
+            && !ring.Keys.Any(key => key.AsSpan().SequenceEqual(DecodeKey(configured)))
         )
         {
             LogOtherKeys(logger, path);
@@ -88,12 +89,16 @@ internal static partial class KeyringFile
         try
         {
             using var json = JsonDocument.Parse(bytes.AsMemory(0, read));
-            byte[][] keys = [.. json.RootElement.EnumerateArray().Select(static key => key.GetBytesFromBase64())];
+            byte[][] keys =
+            [
+                .. json.RootElement.EnumerateArray().Select(static key => DecodeKey(key.GetString() ?? "")),
+            ];
             return keys.Length > 0
                 ? keys
                 : throw new StorageException($"{disk.Description}/{path} contains no gossip key");
         }
-        catch (Exception malformed) when (malformed is JsonException or InvalidOperationException or FormatException)
+        catch (Exception malformed)
+            when (malformed is JsonException or InvalidOperationException or JsonFormatException)
         {
             throw new StorageException(
                 $"{disk.Description}/{path} is not a valid keyring: {malformed.Message.TrimEnd('.')}. "
@@ -101,6 +106,10 @@ internal static partial class KeyringFile
             );
         }
     }
+
+    /// <summary>Unlike .NET's decoder, Go's accepts a key whose unused last bits are not zero, as in typed keys.</summary>
+    /// <exception cref="JsonFormatException">The text is not valid base64.</exception>
+    public static byte[] DecodeKey(string text) => GoBase64.Decode(Encoding.UTF8.GetBytes(text));
 
     private static Keyring Make(byte[] primary, IEnumerable<byte[]> others, string where)
     {

@@ -29,6 +29,10 @@ public sealed class KeyringFileTests
     }
 
     [Fact]
+    public async Task Key_whose_unused_bits_are_not_zero_is_accepted_as_in_Consul() =>
+        Assert.Equal([First], Shown(await KeyringFile.LoadAsync(_disk, Path, First[..^3] + "B==")));
+
+    [Fact]
     public async Task Existing_keyring_file_wins_over_the_configured_key()
     {
         await KeyringFile.SaveAsync(_disk, Path, [Bytes(Second), Bytes(First)]);
