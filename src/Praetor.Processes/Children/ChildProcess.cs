@@ -22,7 +22,7 @@ public sealed class ChildProcess : IDisposable
     private ChildProcess(Process process, ChildCommand command, Orphans? orphans)
     {
         _orphans = orphans;
-        _orphans?.Watch(process.Id);
+        _orphans?.Watch(process);
         _process = process;
         _hasOwnGroup = command.HasOwnGroup;
         Input = command.SharesInput ? Stream.Null : process.StandardInput.BaseStream;
@@ -157,7 +157,7 @@ public sealed class ChildProcess : IDisposable
     {
         if (!HasExited)
         {
-            ProcessTree.SignalSuspended(_process.Id, Terminate);
+            ProcessTree.SignalSuspended([_process.Id], Terminate);
         }
     }
 

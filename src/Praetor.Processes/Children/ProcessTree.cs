@@ -26,7 +26,7 @@ internal static partial class ProcessTree
     /// <returns>The processes that cannot be killed, because they belong to another user.</returns>
     public static async Task<List<int>> StopAsync(Process process, int signal, bool withDescendants, TimeSpan timeout)
     {
-        var running = withDescendants ? SignalSuspended(process.Id, signal) : Signal([process.Id], signal);
+        var running = withDescendants ? SignalSuspended([process.Id], signal) : Signal([process.Id], signal);
         using var slow = new CancellationTokenSource(timeout);
         while ((running.Count > 0 || !process.HasExited) && !slow.IsCancellationRequested)
         {
@@ -44,7 +44,7 @@ internal static partial class ProcessTree
     /// <param name="denied">Called once if a process cannot be killed, because it belongs to another user.</param>
     public static async Task StopAsync(Orphans job, int signal, TimeSpan timeout, Action denied)
     {
-        job.ListRoots().ForEach(it => SignalSuspended(it, signal));
+        SignalSuspended(job.ListRoots(), signal);
         using var slow = new CancellationTokenSource(timeout);
         var isReported = false;
         while (job.ListRoots() is [_, ..] roots)
@@ -61,7 +61,7 @@ internal static partial class ProcessTree
 
     /// <summary>Returns the processes that cannot be killed.</summary>
     private static List<int> KillTrees(List<int> roots) =>
-        roots.SelectMany(ListTree).ToList().FindAll(static id => Kill(id, ForcedEnd) != 0 && !HasEnded(id));
+        ListTrees(roots).FindAll(static id => Kill(id, ForcedEnd) != 0 && !HasEnded(id));
 
     /// <summary>Waits until these processes have exited.</summary>
     public static async Task WaitAsync(List<int> ids)
@@ -118,34 +118,33 @@ internal static partial class ProcessTree
     /// Sends a signal, by its number, to a process that has not been waited for. Does nothing on Windows.
     /// </summary>
     public static void Signal(int id, int signal, bool withDescendants) =>
-        Signal(withDescendants ? ListTree(id) : [id], signal);
+        Signal(withDescendants ? ListTrees([id]) : [id], signal);
 
     /// <summary>
-    /// Signals a tree while it is suspended, and gives its processes. A running shell could start a command after its
+    /// Signals trees while they are suspended, and returns their processes. A running shell could start a command after its
     /// children were listed, and that command would get no signal. A process group would need none of this, but would
     /// cut the child off from the terminal.
     /// </summary>
-    public static List<int> SignalSuspended(int root, int signal)
+    public static List<int> SignalSuspended(List<int> roots, int signal)
     {
-        List<int> tree = [root];
-        if (!OperatingSystem.IsLinux())
+        if (!ProcessTable.IsAvailable)
         {
-            return Signal(tree, signal);
+            return Signal(roots, signal);
         }
 
+        List<int> tree = [];
         var began = Stopwatch.GetTimestamp();
-        for (var at = 0; at < tree.Count; at++)
+        for (var generation = roots; generation.Count > 0; generation = ProcessTable.ListChildren(generation))
         {
-            var id = tree[at];
-            if (Kill(id, SuspendOnLinux) == 0)
+            foreach (var id in generation.FindAll(static it => Kill(it, SuspendOnLinux) == 0))
             {
                 // A fork that has begun is completed first.
                 SpinWait.SpinUntil(() =>
-                    ReadState(id) is 'T' or 't' or 'Z' || Stopwatch.GetElapsedTime(began) > SuspendingMax
+                    ProcessTable.ReadState(id) is 'T' or 't' or 'Z' || Stopwatch.GetElapsedTime(began) > SuspendingMax
                 );
             }
 
-            tree.AddRange(ListChildren(id));
+            tree.AddRange(generation);
         }
 
         Signal(tree, signal);
@@ -165,26 +164,10 @@ internal static partial class ProcessTree
     }
 
     // Call this before sending a signal, because the children of a process are reparented when it exits.
-    private static List<int> ListTree(int id) => [id, .. ListChildren(id).SelectMany(ListTree)];
+    private static List<int> ListTrees(List<int> roots) =>
+        roots.Count == 0 ? [] : [.. roots, .. ListTrees(ProcessTable.ListChildren(roots))];
 
-    // Each thread lists the children that it has started. Only Linux has these files, so elsewhere only the process
-    // itself is signalled.
-    public static List<int> ListChildren(int id) =>
-        [
-            .. KernelFile
-                .Entries($"/proc/{id}/task")
-                .SelectMany(static thread =>
-                    KernelFile.Text($"{thread}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries)
-                )
-                .Select(static child => int.Parse(child, CultureInfo.InvariantCulture)),
-        ];
-
-    private static bool HasEnded(int id) => ReadState(id) == 'Z';
-
-    // The state follows the name, which is in parentheses. A zombie (Z) has ended and was not waited for yet; a missing
-    // process counts as one.
-    private static char ReadState(int id) =>
-        KernelFile.Text($"/proc/{id}/stat").Split(')')[^1] is [' ', var state, ..] ? state : 'Z';
+    private static bool HasEnded(int id) => ProcessTable.ReadState(id) == 'Z';
 
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int Kill(int id, int signal);

@@ -34,13 +34,20 @@ time.sleep(120)
 class Job:
     """A `lock` process, with the process IDs of its program and of that program's first parent."""
 
-    def __init__(self, agent, script):
+    def __init__(self, agent, script, wrapper=()):
         self.directory = Path(make_directory())
         write_file(f"{self.directory}/program.py", PROGRAM)
         program = f"{sys.executable} program.py http://{agent.address}:8500/v1/kv/job/.lock"
         with open(self.directory / "errors", "w") as errors:
             self.lock = subprocess.Popen(
-                [get_binary(), "lock", f"-http-addr={agent.address}:8500", "job", script.format(program=program)],
+                [
+                    *wrapper,
+                    get_binary(),
+                    "lock",
+                    f"-http-addr={agent.address}:8500",
+                    "job",
+                    script.format(program=program),
+                ],
                 cwd=self.directory,
                 stderr=errors,
                 start_new_session=True,
@@ -86,6 +93,16 @@ def test_lost_lock_stops_an_orphan_and_prints_its_cause(agent):
     assert job.lock.wait(WAIT_SECONDS) == 1
     assert not job.is_program_running(), "the orphan has exited before `lock`"
     assert "Lock lost: the session was invalidated" in job.read("errors")
+
+
+def test_job_is_stopped_on_a_kernel_without_lists_of_children(agent):
+    # A kernel without CONFIG_PROC_CHILDREN has no /proc/PID/task/TID/children. The mount hides those files.
+    hide = f'mount --bind {make_directory()} /proc/$$/task && exec "$@"'
+    job = Job(agent, "({program} &); sleep 120", wrapper=["unshare", "-rm", "sh", "-c", hide, "sh"])
+    job.lock.terminate()
+    job.lock.wait(WAIT_SECONDS)
+    assert not job.is_program_running(), "the orphan has exited before `lock`"
+    assert '"Session"' in job.read("entry"), "the lock was held when the orphan exited"
 
 
 def test_orphan_that_exits_during_the_job_leaves_no_zombie(agent):
