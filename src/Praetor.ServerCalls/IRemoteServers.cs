@@ -22,4 +22,10 @@ public interface IRemoteServers
         TRequest request,
         CancellationToken cancellationToken
     );
+
+    /// <summary>
+    /// Reports that the caller has cancelled a write because it considers the server lost. If the server is silent, the
+    /// write is then discarded before it can arrive late, even though that fails the other writes on its connection.
+    /// </summary>
+    void GiveUpWrites(ServerAddress server) { }
 }

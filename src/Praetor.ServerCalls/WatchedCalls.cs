@@ -44,6 +44,11 @@ public static class WatchedCalls
         }
         catch (OperationCanceledException) when (watch.Reason is { } why && !cancellationToken.IsCancellationRequested)
         {
+            if (!method.IsRead)
+            {
+                remote.GiveUpWrites(server);
+            }
+
             return new RpcError(RpcErrorCode.Interrupted, why);
         }
     }

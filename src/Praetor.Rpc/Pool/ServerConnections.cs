@@ -91,6 +91,22 @@ public sealed partial class ServerConnections(
             ? SendAsync(server, method, request, cancellationToken)
             : TraceAsync(server, method, request, cancellationToken);
 
+    public void GiveUpWrites(ServerAddress server)
+    {
+        List<Entry> entries;
+        lock (_gate)
+        {
+            entries =
+            [
+                .. _servers
+                    .Values.Concat(_replaced)
+                    .Where(it => (it.Server.Datacenter, it.Server.Address) == (server.Datacenter, server.Address)),
+            ];
+        }
+
+        entries.ForEach(static it => it.GiveUpWrites());
+    }
+
     /// <summary>Closes idle connections periodically, until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -180,10 +196,12 @@ public sealed partial class ServerConnections(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
+            session.GiveUpWrites();
             return new RpcError(RpcErrorCode.Interrupted, "i/o deadline reached");
         }
         catch (Exception broken) when (broken is IOException or WireFormatException)
         {
+            session.GiveUpWrites();
             var cause = session.IsReset ? WatchedCalls.Lost(server) : session.ProbableRejection;
             var reason = cause is null ? broken.Message : $"{broken.Message}: {cause}";
             LogCallFailed(logger, method.Name, server.Address, reason);
@@ -447,6 +465,14 @@ public sealed partial class ServerConnections(
         public bool IsUsable => !session.IsCompleted || IsOpen;
 
         public bool IsIdle => session.IsCompleted && Calls == 0;
+
+        public void GiveUpWrites()
+        {
+            if (session.IsCompletedSuccessfully)
+            {
+                session.Result.GiveUpWrites();
+            }
+        }
 
         public void CountCalls(int change, bool waits)
         {

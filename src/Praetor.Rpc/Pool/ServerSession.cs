@@ -17,6 +17,7 @@ internal sealed class ServerSession : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task<string> _running;
     private readonly UnansweredWrites _writes;
+    private readonly SilenceWatch _silence;
     private volatile bool _isReset;
 
     // Guards _idle.
@@ -30,21 +31,20 @@ internal sealed class ServerSession : IAsyncDisposable
     {
         _connection = connection;
         _session = new YamuxSession(connection, isClient: true, time);
-        _writes = new UnansweredWrites(
-            _session,
-            () =>
-            {
-                _isReset = true;
-                reset();
-            },
-            time
-        );
+        _writes = new UnansweredWrites(_session, Reset, time);
+        _silence = new SilenceWatch(_session, Reset, time);
         _running = _session.RunAsync(_stopping.Token);
+
+        void Reset()
+        {
+            _isReset = true;
+            reset();
+        }
     }
 
     public bool IsOpen => !_isReset && _session.IsOpen;
 
-    /// <summary>Whether this side has reset the connection, because a write failed while the server was silent.</summary>
+    /// <summary>Whether this side has reset the connection, because the server was silent.</summary>
     public bool IsReset => _isReset;
 
     /// <summary>
@@ -82,6 +82,7 @@ internal sealed class ServerSession : IAsyncDisposable
         cancellationToken.ThrowIfCancellationRequested();
         var (stream, client) = await TakeAsync(cancellationToken);
         var (hasResponse, isReusable) = (false, false);
+        _silence.Begin();
         if (!method.IsRead)
         {
             _writes.Begin();
@@ -99,6 +100,7 @@ internal sealed class ServerSession : IAsyncDisposable
         }
         finally
         {
+            _silence.End();
             Return(stream, client, isReusable);
             if (!method.IsRead)
             {
@@ -107,8 +109,12 @@ internal sealed class ServerSession : IAsyncDisposable
         }
     }
 
+    /// <inheritdoc cref="UnansweredWrites.GiveUp"/>
+    public void GiveUpWrites() => _writes.GiveUp();
+
     public async ValueTask DisposeAsync()
     {
+        _silence.Dispose();
         _stopping.Cancel();
         await _running;
         _writes.Dispose();

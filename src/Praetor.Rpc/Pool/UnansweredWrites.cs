@@ -8,7 +8,8 @@ namespace Praetor.Rpc.Pool;
 /// </summary>
 /// <remarks>
 /// A reset fails all calls on the connection, and any client can give up on its own write. The connection is therefore
-/// reset only if the server has not even responded to pings. Other writes that wait for this server then fail too.
+/// reset only if the server has not even responded to pings, and only when no other write waits on it. If the agent
+/// itself gives up on the server, the reset does not wait for the other writes, which then fail too.
 /// </remarks>
 internal sealed class UnansweredWrites : IDisposable
 {
@@ -28,6 +29,7 @@ internal sealed class UnansweredWrites : IDisposable
     private int _waiting;
     private long _watchedSince;
     private long? _failedAt;
+    private bool _isGivenUp;
 
     /// <param name="reset">Resets the connection. It must not block, and may be called more than once.</param>
     public UnansweredWrites(YamuxSession session, Action reset, TimeProvider time)
@@ -61,6 +63,17 @@ internal sealed class UnansweredWrites : IDisposable
         Check();
     }
 
+    /// <summary>Call this after <see cref="End"/> if the agent has failed the write, and not the write's client.</summary>
+    public void GiveUp()
+    {
+        lock (_gate)
+        {
+            _isGivenUp = true;
+        }
+
+        Check();
+    }
+
     /// <summary>Resets the connection if a write may still be in the kernel's buffer. A normal close would send it.</summary>
     public void Dispose()
     {
@@ -85,13 +98,17 @@ internal sealed class UnansweredWrites : IDisposable
 
     private void Check()
     {
-        bool isSilent;
+        bool needsReset;
         lock (_gate)
         {
             var heardAt = _session.HeardAt;
             _failedAt = heardAt > _failedAt ? null : _failedAt;
-            isSilent = _failedAt is not null && _time.GetElapsedTime(Math.Max(heardAt, _watchedSince)) >= SilenceMax;
-            if (!isSilent && (_waiting > 0 || _failedAt is not null))
+            _isGivenUp &= _failedAt is not null;
+            needsReset =
+                _failedAt is not null
+                && (_waiting == 0 || _isGivenUp)
+                && _time.GetElapsedTime(Math.Max(heardAt, _watchedSince)) >= SilenceMax;
+            if (!needsReset && (_waiting > 0 || _failedAt is not null))
             {
                 return;
             }
@@ -99,7 +116,7 @@ internal sealed class UnansweredWrites : IDisposable
             _timer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         }
 
-        if (isSilent)
+        if (needsReset)
         {
             _reset();
         }

@@ -106,7 +106,7 @@ public sealed class YamuxSession
     /// <summary>Whether the peer has sent anything yet.</summary>
     public bool HasHeard => _hasHeard;
 
-    /// <summary>The timestamp of the peer's last frame, or of the session's start.</summary>
+    /// <summary>The timestamp of the last data from the peer, or of the session's start.</summary>
     internal long HeardAt => Volatile.Read(ref _heardAt);
 
     /// <summary>Asks the peer for a frame, which advances <see cref="HeardAt"/>. Does not wait.</summary>
@@ -372,6 +372,8 @@ public sealed class YamuxSession
                 throw new YamuxException("the connection ended within a frame");
             }
 
+            // On a slow link, one large frame can take longer than the timeouts for a silent peer.
+            Volatile.Write(ref _heardAt, _time.GetTimestamp());
             stream?.Received(part);
             left -= (uint)part.Length;
             input.AdvanceTo(part.End);

@@ -72,7 +72,7 @@ internal sealed partial class SelfProbe
 
     /// <summary>Whether proxies should use another server of this datacenter.</summary>
     public bool IsAvoided(ServerMember server) =>
-        Servers.ShouldLeave(server.Address) || (server.Id == _local.Value && _view.IsUseless);
+        Servers.HasBetterPeer(server.Address) || (server.Id == _local.Value && _view.IsUseless);
 
     public async Task RunAsync(CancellationToken stopping)
     {

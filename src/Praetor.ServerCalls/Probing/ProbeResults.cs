@@ -12,6 +12,10 @@ namespace Praetor.ServerCalls.Probing;
 /// </item>
 /// <item>A server with two such failures in five rounds is avoided, unless half of the servers already are.</item>
 /// <item>A server that has passed all probes for a minute is used again.</item>
+/// <item>
+/// If the agent reaches only a minority of the servers, and one of those passes, waiting work moves there at once. A
+/// server that passes has a leader, so the fault is in the agent's own network.
+/// </item>
 /// </list>
 /// </remarks>
 internal sealed class ProbeResults
@@ -25,6 +29,7 @@ internal sealed class ProbeResults
 
     private readonly Dictionary<ServerAddress, History> _servers = [];
     private bool _hasPassingServer;
+    private bool _reachesMinority;
 
     /// <summary>Whether every server has passed its last probe, and none is avoided.</summary>
     public bool IsSettled => _servers.Values.All(static it => it is { Fault: ServerFault.None, IsAvoided: false });
@@ -59,6 +64,7 @@ internal sealed class ProbeResults
         }
 
         _hasPassingServer = _servers.Values.Any(static it => it is { Fault: ServerFault.None, IsAvoided: false });
+        _reachesMinority = round.Count(static it => it.Fault == ServerFault.NoResponse) > alive.Count / 2;
         return hasNewFailure;
     }
 
@@ -68,7 +74,12 @@ internal sealed class ProbeResults
     public bool IsAvoided(ServerAddress server) => _servers.GetValueOrDefault(server).IsAvoided;
 
     /// <summary>Whether work that waits at the server should move. If no other server passes, nothing moves.</summary>
-    public bool ShouldLeave(ServerAddress server) => _hasPassingServer && IsAvoided(server);
+    public bool ShouldLeave(ServerAddress server) =>
+        HasBetterPeer(server)
+        || (_hasPassingServer && _reachesMinority && GetLastResult(server) == ServerFault.NoResponse);
+
+    /// <summary>Whether the server is avoided, and another server passes.</summary>
+    public bool HasBetterPeer(ServerAddress server) => _hasPassingServer && IsAvoided(server);
 
     /// <summary>Returns a rank for new calls, where a lower rank is better. If no server passes, all ranks are 0.</summary>
     public int Rank(ServerAddress server)

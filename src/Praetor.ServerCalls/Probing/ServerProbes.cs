@@ -65,6 +65,9 @@ public sealed partial class ServerProbes(
     /// <inheritdoc cref="ProbeResults.ShouldLeave"/>
     public bool ShouldLeave(ServerAddress server) => Read(server, static (results, it) => results.ShouldLeave(it));
 
+    /// <inheritdoc cref="ProbeResults.HasBetterPeer"/>
+    public bool HasBetterPeer(ServerAddress server) => Read(server, static (results, it) => results.HasBetterPeer(it));
+
     /// <inheritdoc cref="ProbeResults.GetLastResult"/>
     public ServerFault GetLastResult(ServerAddress server) =>
         Read(server, static (results, it) => results.GetLastResult(it));

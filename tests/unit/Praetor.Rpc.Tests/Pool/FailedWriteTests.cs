@@ -36,7 +36,7 @@ public sealed class FailedWriteTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Silent_connection_is_reset_when_a_write_fails_although_another_write_waits()
+    public async Task Silent_connection_is_reset_when_the_agent_gives_up_although_another_write_waits()
     {
         var giveUp = BeginWrite();
         BeginWrite();
@@ -44,7 +44,40 @@ public sealed class FailedWriteTests : IServerLink, IAsyncDisposable
         Assert.False(_isReset, "Both writes may still succeed.");
 
         await giveUp();
+        _client.GiveUpWrites();
         Assert.Equal((true, false), (_isReset, _client.IsOpen));
+    }
+
+    /// <summary>Bug: one client's timeout failed the writes of all other clients during a short pause of the server.</summary>
+    [Fact]
+    public async Task Reset_for_an_impatient_client_waits_for_the_other_writes()
+    {
+        var impatient = BeginWrite();
+        var patient = BeginWrite();
+        await impatient();
+        _clock.Advance(2 * Second);
+        Assert.False(_isReset);
+
+        await patient();
+        Assert.True(_isReset);
+    }
+
+    /// <summary>Bug: a blocking query waited for a minute on a dead connection, and its client missed a lost lock.</summary>
+    [Fact]
+    public async Task Connection_is_reset_within_15_seconds_if_a_read_waits_at_a_silent_server()
+    {
+        PassSeconds(15);
+        Assert.False(_isReset, "No call waits.");
+
+        using var caller = new CancellationTokenSource();
+        var read = _client.CallAsync(KvMethods.Get, new KeyRequest(), caller.Token).AsTask();
+        PassSeconds(7);
+        Assert.False(_isReset, "The server may only have paused.");
+
+        PassSeconds(6);
+        Assert.True(_isReset);
+        caller.Cancel();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => read);
     }
 
     [Fact]
@@ -137,6 +170,14 @@ public sealed class FailedWriteTests : IServerLink, IAsyncDisposable
     {
         _wasCallerGone = cancellationToken.IsCancellationRequested;
         return new(RpcError.NoLeader);
+    }
+
+    private void PassSeconds(int count)
+    {
+        for (var half = 0; half < 2 * count; half++)
+        {
+            _clock.Advance(Second / 2);
+        }
     }
 
     /// <summary>Returns the function with which the caller gives up.</summary>

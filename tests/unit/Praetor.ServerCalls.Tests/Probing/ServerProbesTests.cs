@@ -67,6 +67,19 @@ public sealed class ServerProbesTests
             Assert.Equal(0, _probes.Rank(A));
         });
 
+    /// <summary>Bug: a watch missed changes for 48 s, because no failure counted while most servers failed.</summary>
+    [Fact]
+    public void Reads_move_to_the_only_server_that_the_agent_reaches() =>
+        Run(async () =>
+        {
+            await WaitAtAsync(A, seconds: 1);
+            _faults["a"] = _faults["b"] = ServerFault.NoResponse;
+            await WaitAtAsync(A, seconds: 10);
+
+            Assert.Equal([true, true, false], Servers.Select(it => _probes.ShouldLeave(it.Address)));
+            Assert.False(_probes.HasBetterPeer(A), "The proxies of other nodes may still reach the server.");
+        });
+
     /// <summary>Both followers report this fault if the leader is overloaded.</summary>
     [Fact]
     public void Nothing_moves_to_the_only_server_that_passes() =>
