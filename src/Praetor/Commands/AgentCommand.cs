@@ -7,6 +7,7 @@ using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.Logging;
 using Praetor.Model.Protos;
+using Praetor.Overload;
 using Praetor.Platform.Files;
 using Praetor.Platform.Network;
 using Praetor.Platform.Processes;
@@ -76,7 +77,7 @@ internal sealed class AgentCommand : ICommand
             return ExitCodes.Failure;
         }
 
-        if (Unsupported.Validate(config) is { } fault)
+        if ((Unsupported.Validate(config) ?? HeapLimitVariable.Validate()) is { } fault)
         {
             context.Error.WriteLine($"==> {fault}");
             return ExitCodes.Failure;

@@ -12,7 +12,7 @@ from harness.waiting import WAIT_SECONDS
 def test_small_server_accepts_bursts_and_large_transactions():
     # The long queue timeout keeps a busy test host from causing rejections.
     agent = Agent(
-        env={"DOTNET_GCHeapHardLimit": hex(150 << 20)},
+        env={"DOTNET_GCHeapHardLimit": f"{150 << 20:x}"},
         config={"limits": {"txn_max_req_len": 1 << 20, "queue_timeout": "60s"}},
     )
 
