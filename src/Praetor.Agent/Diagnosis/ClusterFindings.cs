@@ -187,6 +187,16 @@ internal static class ClusterFindings
 
     private static Finding? CheckServer(AgentStatus server, bool hasLeader)
     {
+        // For example, autopilot has removed the Raft peer, and keeps the server's node until its sessions have expired.
+        if (server is { Failure.Length: > 0, Voter: false } && hasLeader)
+        {
+            return Warning(
+                FindingKinds.ServerDown,
+                $"The server {server.Node} does not respond: {server.Failure}",
+                "Start the server, or read its log. The server is not a voter, so the quorum does not depend on it"
+            );
+        }
+
         if (server.Failure.Length > 0)
         {
             // Only a leader can remove a Raft peer.

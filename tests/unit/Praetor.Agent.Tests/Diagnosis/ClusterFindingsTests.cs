@@ -101,6 +101,18 @@ public sealed class ClusterFindingsTests
         Assert.Equal(hasLeader, down.Remedy.Contains("remove-peer", StringComparison.Ordinal));
     }
 
+    /// <summary>Bug: the advice was to remove a Raft peer that autopilot had already removed.</summary>
+    [Fact]
+    public void Dead_server_that_is_not_a_voter_is_only_a_warning()
+    {
+        var status = Cluster(4, static (it, place) => place == 3 ? it with { Voter = false, Failure = "refused" } : it);
+
+        var down = Assert.Single(ClusterFindings.Examine(status), static it => it.Kind == "server-down");
+
+        Assert.Equal("warning", down.Severity);
+        Assert.DoesNotContain("remove-peer", down.Remedy, StringComparison.Ordinal);
+    }
+
     /// <summary>Bug: a client agent with an expired certificate advised to remove a healthy server.</summary>
     [Theory]
     [InlineData("critical", "critical certificate, warning not-examined")]
