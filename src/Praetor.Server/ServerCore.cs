@@ -190,6 +190,7 @@ internal sealed class ServerCore
                 {
                     ClusterVersionMax = Settings.ClusterVersionMax,
                     ChangeStreamHistory = ChangeStreamHistory,
+                    LockDelayFile = new LockDelayFile(LockDelays, Seams.Disk, Logger<LockDelayFile>()),
                 },
                 Time = Time,
                 Random = Seams.Random,

@@ -41,6 +41,9 @@ internal sealed partial class ServerStateMachine(
     /// <summary>Keeps the history of the change stream.</summary>
     public ChangeStreamHistory? ChangeStreamHistory { get; init; }
 
+    /// <summary>Keeps the lock delays across a restart from a snapshot.</summary>
+    public LockDelayFile? LockDelayFile { get; init; }
+
     /// <summary>Sees each whole command before it is applied. Only <see cref="ScratchState"/> sets this.</summary>
     public Action<ReadOnlySpan<byte>>? Inspect { get; init; }
 
@@ -87,7 +90,13 @@ internal sealed partial class ServerStateMachine(
     }
 
     public ISnapshotSource Snapshot() =>
-        new StateSnapshotSource(store.View(), _applied.Value, metrics, journal?.Capture(_applied.Value));
+        new StateSnapshotSource(
+            store.View(),
+            _applied.Value,
+            metrics,
+            journal?.Capture(_applied.Value),
+            LockDelayFile?.Capture()
+        );
 
     public void Restore(Stream state, LogIndex index)
     {
@@ -95,6 +104,7 @@ internal sealed partial class ServerStateMachine(
         StateArchive.Restore(store, state);
         AdoptVersion(store.View().ClusterVersion, index);
         journal?.Restore(store.View(), index.Value);
+        LockDelayFile?.Load();
     }
 
     /// <exception cref="StorageException">This executable is too old for the state. The process then exits.</exception>

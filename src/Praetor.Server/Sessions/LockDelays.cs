@@ -8,7 +8,7 @@ namespace Praetor.Server.Sessions;
 /// <summary>
 /// Tracks the keys in a lock delay. After a session is invalidated, its keys cannot be locked for a while, because the
 /// old holder may not know that it lost the lock. As in Consul, every server keeps the delays in memory, so that they
-/// survive a leader change.
+/// survive a leader change. After a restart, they come from the Raft log and from the <see cref="LockDelayFile"/>.
 /// </summary>
 /// <remarks>Written by the apply loop and read by requests, under a lock of its own.</remarks>
 internal sealed class LockDelays(TimeProvider time)
@@ -88,6 +88,39 @@ internal sealed class LockDelays(TimeProvider time)
             {
                 _delays.Remove(hash);
             }
+        }
+    }
+
+    /// <summary>Lists the running delays, with their ends on this server's wall clock.</summary>
+    public List<(UInt128 Hash, DateTimeOffset End)> ListRunning()
+    {
+        var now = time.GetTimestamp();
+        var wall = time.GetUtcNow();
+        lock (_gate)
+        {
+            return
+            [
+                .. _delays
+                    .Where(it => it.Value.Until > now)
+                    .Select(it => (it.Key, wall + time.GetElapsedTime(now, it.Value.Until))),
+            ];
+        }
+    }
+
+    /// <summary>Continues a delay from <see cref="ListRunning"/>, unless it has ended or the key already has one.</summary>
+    public void Resume(UInt128 hash, DateTimeOffset end)
+    {
+        var rest = end - time.GetUtcNow();
+        if (rest <= TimeSpan.Zero)
+        {
+            return;
+        }
+
+        // The wall clock may have been set back.
+        var length = rest < DelayMax ? rest : DelayMax;
+        lock (_gate)
+        {
+            _delays.TryAdd(hash, (time.TimestampAfter(length), InvalidatedAt: null, length));
         }
     }
 

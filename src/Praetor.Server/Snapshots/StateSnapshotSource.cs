@@ -11,13 +11,15 @@ internal sealed class StateSnapshotSource(
     StateView snapshot,
     ulong lastIndex,
     CommandMetrics metrics,
-    Func<ValueTask>? saveJournal
+    Func<ValueTask>? saveJournal,
+    Func<ValueTask>? saveLockDelays
 ) : ISnapshotSource
 {
     public async ValueTask WriteAsync(Stream destination, CancellationToken stopping)
     {
-        // Save the journal first, because its log entries are not replayed once the snapshot is complete.
+        // Save these files first, because their log entries are not replayed once the snapshot is complete.
         await (saveJournal?.Invoke() ?? ValueTask.CompletedTask);
+        await (saveLockDelays?.Invoke() ?? ValueTask.CompletedTask);
         using var measured = metrics.Persistence();
         foreach (var record in snapshot.EncodeRecords(lastIndex))
         {

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Consensus;
 using Praetor.Consensus.Log;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
@@ -23,21 +24,16 @@ public sealed class LockDelayReplayTests
     private const string Second = "bbbbbbbb-0000-0000-0000-000000000000";
 
     private readonly ManualClock _clock = new();
+    private readonly MemoryDisk _disk = new();
     private readonly LockDelays _delays;
     private readonly ServerStateMachine _machine;
     private ulong _index;
 
     public LockDelayReplayTests()
     {
+        _disk.CreateDirectory("raft");
         _delays = new LockDelays(_clock);
-        _machine = new ServerStateMachine(
-            new StateStore(),
-            _delays,
-            new InvalidationLog(_clock, NullLogger<InvalidationLog>.Instance),
-            new StateHashes(),
-            new ServerMetrics(meters: null, "dc1", _clock).Commands,
-            NullLogger<ServerStateMachine>.Instance
-        );
+        _machine = CreateMachine(_delays);
     }
 
     /// <summary>
@@ -60,6 +56,49 @@ public sealed class LockDelayReplayTests
         Assert.Equal(CommandResult.Done, Apply(LockCommand(Second), secondsLater));
 
         Assert.Equal(isDelayed, _delays.IsDelayed("k"));
+    }
+
+    /// <summary>Bug: a snapshot and a restart cancelled the delay, because its log entry was not replayed.</summary>
+    [Fact]
+    public async Task Lock_delay_continues_after_a_restart_from_a_snapshot()
+    {
+        Apply(Command.Encode(MessageType.Register, new RegisterRequest { Node = "n", Address = "10.0.0.1" }));
+        Apply(SessionCommand(SessionOp.Create, First));
+        Apply(LockCommand(First));
+        Apply(SessionCommand(SessionOp.Destroy, First));
+        using var snapshot = await TakeSnapshotAsync();
+        _clock.Advance(TimeSpan.FromSeconds(4));
+
+        var restarted = new LockDelays(_clock);
+        CreateMachine(restarted).Restore(snapshot, new LogIndex(_index));
+
+        Assert.Equal((true, false), (restarted.IsDelayed("k"), restarted.IsDelayed("other")));
+        _clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.False(restarted.IsDelayed("k"));
+        using var later = await TakeSnapshotAsync();
+        Assert.False(_disk.FileExists(LockDelayFile.Path));
+    }
+
+    private ServerStateMachine CreateMachine(LockDelays delays) =>
+        new(
+            new StateStore(),
+            delays,
+            new InvalidationLog(_clock, NullLogger<InvalidationLog>.Instance),
+            new StateHashes(),
+            new ServerMetrics(meters: null, "dc1", _clock).Commands,
+            NullLogger<ServerStateMachine>.Instance
+        )
+        {
+            LockDelayFile = new LockDelayFile(delays, _disk, NullLogger<LockDelayFile>.Instance),
+        };
+
+    private async Task<MemoryStream> TakeSnapshotAsync()
+    {
+        var state = new MemoryStream();
+        using var source = _machine.Snapshot();
+        await source.WriteAsync(state, TestContext.Current.CancellationToken);
+        state.Position = 0;
+        return state;
     }
 
     private static ReadOnlyMemory<byte> SessionCommand(string op, string id) =>
