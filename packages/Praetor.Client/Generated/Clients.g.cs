@@ -2676,8 +2676,7 @@ public partial class PreparedQueryClient
 
     /// <summary>
     /// Returns the healthy instances that the query selects. With <c>cached</c>, the <c>Cache-Control</c> header can
-    /// set <c>max-age</c> and <c>must-revalidate</c>. As in Consul 1.16, <c>stale-if-error</c> has no effect. <c>GET
-    /// /v1/query/{query}/execute</c>.
+    /// set <c>max-age</c>, <c>must-revalidate</c> and <c>stale-if-error</c>. <c>GET /v1/query/{query}/execute</c>.
     /// </summary>
     /// <remarks>
     /// ACL permission: <c>node:read</c> and <c>service:read</c> for each result. If the query has its own <c>Token</c>,

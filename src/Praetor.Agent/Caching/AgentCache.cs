@@ -93,9 +93,8 @@ public sealed class AgentCache(
 
     /// <summary>Serves a read from the cache. On a cache miss, it waits for a server's reply.</summary>
     /// <remarks>
-    /// Only results of prepared queries obey <see cref="QueryOptions.MaxAge"/> and
-    /// <see cref="QueryOptions.MustRevalidate"/>, as in Consul:
-    /// the other replies are kept up to date.
+    /// The results of prepared queries age from their fetch. The other replies are kept up to date, and age only while
+    /// their refresh fails.
     /// </remarks>
     public ValueTask<CachedReply<TReply>> ReadAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
@@ -145,6 +144,20 @@ public sealed class AgentCache(
             return cached;
         }
 
+        if (reply.Index > request.MinQueryIndex && cached.Age > TimeSpan.Zero && IsTooOld(request, cached.Age.Value))
+        {
+            var fetched = await link.CallAsync(
+                method,
+                (TRequest)(request with { UseCache = false }),
+                cancellationToken
+            );
+            if (!AcceptsStale(request, cached.Age.Value, fetched.Error))
+            {
+                _metrics.Bypassed();
+                return new CachedReply<TReply>(fetched, Age: null);
+            }
+        }
+
         if (reply.Index <= request.MinQueryIndex)
         {
             // The client has already seen the cached reply, so its blocking query bypasses the cache.
@@ -170,13 +183,9 @@ public sealed class AgentCache(
         where TRequest : QueryOptions
     {
         var key = BuildKey(method, request);
-        if (!request.MustRevalidate && Find(key) is KeptReply<TReply> { HasOtherPermissions: false } kept)
+        if (FindKept<TReply>(key) is { Age: { } age } fresh && !IsTooOld(request, age))
         {
-            var age = time.GetElapsedTime(kept.Fetched);
-            if (request.MaxAge == GoDuration.Zero || age <= request.MaxAge.ToTimeSpan())
-            {
-                return new CachedReply<TReply>(kept.Reply, age);
-            }
+            return fresh;
         }
 
         var resolved = await tokens.ResolveAsync(request.Token, cancellationToken);
@@ -196,8 +205,23 @@ public sealed class AgentCache(
             Measure(key, entry, method, reply);
         }
 
-        return new CachedReply<TReply>(result, Age: null);
+        return FindKept<TReply>(key) is { Age: { } staleAge } stale && AcceptsStale(request, staleAge, result.Error)
+            ? stale
+            : new CachedReply<TReply>(result, Age: null);
     }
+
+    private CachedReply<TReply>? FindKept<TReply>(CacheKey key) =>
+        Find(key) is KeptReply<TReply> { HasOtherPermissions: false } kept
+            ? new CachedReply<TReply>(kept.Reply, time.GetElapsedTime(kept.Fetched))
+            : null;
+
+    private static bool IsTooOld(QueryOptions request, TimeSpan age) =>
+        request.MustRevalidate || (request.MaxAge != GoDuration.Zero && age > request.MaxAge.ToTimeSpan());
+
+    /// <summary>Whether the client prefers an outdated reply to this error. Only the errors of an outage count.</summary>
+    private static bool AcceptsStale(QueryOptions request, TimeSpan age, RpcError? error) =>
+        error is { Kind: RpcErrorKind.Unavailable or RpcErrorKind.LeaderUnavailable or RpcErrorKind.RateLimited }
+        && age < request.StaleIfError.ToTimeSpan();
 
     private FollowedReply<TReply> Follow<TRequest, TReply>(
         CacheKey key,
@@ -375,6 +399,7 @@ public sealed class AgentCache(
                 UseCache = false,
                 MaxAge = default,
                 MustRevalidate = false,
+                StaleIfError = default,
             }
         );
         var bytes = new ArrayBufferWriter<byte>();

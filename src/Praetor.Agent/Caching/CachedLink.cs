@@ -50,7 +50,9 @@ public sealed class CachedLink(IServerLink inner, AgentCache cache, Func<DnsConf
         where TRequest : QueryOptions
         where TCached : QueryMeta
     {
-        var cacheRequest = (TRequest)(request with { UseCache = true, MaxAge = config().CacheMaxAge });
+        // The other replies age only during an outage of the servers, in which DNS must keep responding.
+        var ageMax = request is PreparedQueryExecuteRequest ? config().CacheMaxAge : default;
+        var cacheRequest = (TRequest)(request with { UseCache = true, MaxAge = ageMax });
         var cached = await cache.ReadAsync(method, cacheRequest, cancellationToken);
         return (RpcResult<TReply>)(object)cached.Result;
     }

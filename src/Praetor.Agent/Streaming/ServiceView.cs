@@ -83,6 +83,7 @@ internal sealed partial class ServiceView(
     private long _snapshotAt;
     private bool _isOver;
     private bool _isSubscribed;
+    private bool _isInterrupted;
     private Confirmation? _confirmation;
 
     /// <inheritdoc cref="ServiceViews.CheckServer"/>
@@ -122,7 +123,7 @@ internal sealed partial class ServiceView(
                 }
 
                 (status, var hasWorked) = await FollowAsync(ServerAfter(failures), isReset, ended.Token);
-                Unsubscribed();
+                Unsubscribed(isInterrupted: status.Code != CallCode.Aborted);
                 failures = hasWorked ? 1 : failures + 1;
             }
 
@@ -177,7 +178,17 @@ internal sealed partial class ServiceView(
     /// Returns the instances when their index exceeds the client's index, or at the timeout. Null means that the view
     /// cannot serve the query, and the caller must send it to a server.
     /// </summary>
-    public async ValueTask<IndexedCheckServiceNodes?> ReadAsync(ulong minIndex, CancellationToken waitOver)
+    /// <param name="minIndex">The client's index.</param>
+    /// <param name="mustBeCurrent">
+    /// Whether the view must not serve the query between the loss of a subscription and the next event. A resumed
+    /// subscription sends nothing until the service changes, so the view cannot tell sooner that it is current again.
+    /// </param>
+    /// <param name="waitOver">Is cancelled at the timeout.</param>
+    public async ValueTask<IndexedCheckServiceNodes?> ReadAsync(
+        ulong minIndex,
+        bool mustBeCurrent,
+        CancellationToken waitOver
+    )
     {
         int? restores = null;
         while (true)
@@ -186,6 +197,11 @@ internal sealed partial class ServiceView(
             bool isBehind;
             lock (_gate)
             {
+                if (mustBeCurrent && _isInterrupted)
+                {
+                    return null;
+                }
+
                 restores ??= _content.Restores;
                 // As on a server, a snapshot restore wakes the blocking queries.
                 var isResponse =
@@ -328,17 +344,24 @@ internal sealed partial class ServiceView(
             _snapshotAt = it is SnapshotEnd ? time.GetTimestamp() : _snapshotAt;
             if (_content.Apply(it))
             {
+                _isInterrupted = false;
                 _changed.SetResult();
                 _changed = NewSignal();
             }
         }
     }
 
-    private void Unsubscribed()
+    private void Unsubscribed(bool isInterrupted)
     {
         lock (_gate)
         {
             (_isSubscribed, _confirmation) = (false, null);
+            if (isInterrupted && !_isInterrupted)
+            {
+                _isInterrupted = true;
+                _changed.SetResult();
+                _changed = NewSignal();
+            }
         }
     }
 

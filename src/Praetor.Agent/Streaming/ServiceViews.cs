@@ -98,7 +98,8 @@ public sealed class ServiceViews(
                 _leaving.Token,
                 cancellationToken
             );
-            reply = await view.ReadAsync(request.MinQueryIndex, ended.Token);
+            // The cache counts the age of its reply from a failed query, and a query of a view never fails.
+            reply = await view.ReadAsync(request.MinQueryIndex, mustBeCurrent: request.UseCache, ended.Token);
         }
         finally
         {

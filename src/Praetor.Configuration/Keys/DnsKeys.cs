@@ -162,7 +162,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<GoDuration> CacheMaxAge = Keys.Duration(
             "dns_config.cache_max_age",
             "0s",
-            "The maximum age of cached data when dns_config.use_cache is true. The agent fetches older data again."
+            "The maximum age of the cached results of prepared queries when dns_config.use_cache is true."
         )
         .Reloads()
         .AtZero("means no limit")

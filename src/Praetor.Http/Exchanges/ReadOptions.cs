@@ -28,6 +28,8 @@ internal readonly record struct ReadOptions
 
     public bool MustRevalidate { get; private init; }
 
+    public GoDuration StaleIfError { get; private init; }
+
     public string Filter { get; private init; }
 
     /// <summary>Parses the options. If they are invalid, returns false with Consul's error text.</summary>
@@ -110,6 +112,7 @@ internal readonly record struct ReadOptions
                 MaxStaleDuration = StaleMax,
                 MaxAge = AgeMax,
                 MustRevalidate = MustRevalidate,
+                StaleIfError = StaleIfError,
                 Filter = Filter,
             }
         );
@@ -195,7 +198,6 @@ internal readonly record struct ReadOptions
                 return false;
             }
 
-            // As in Consul, stale-if-error is validated but has no effect.
             if (name == "max-age")
             {
                 options = options with
@@ -203,6 +205,10 @@ internal readonly record struct ReadOptions
                     AgeMax = GoDuration.FromSeconds(seconds),
                     MustRevalidate = options.MustRevalidate || seconds == 0,
                 };
+            }
+            else
+            {
+                options = options with { StaleIfError = GoDuration.FromSeconds(seconds) };
             }
         }
 

@@ -41,7 +41,7 @@ public abstract record QueryOptions : IServerRequest
     /// <summary>Whether a cached reply must be fetched again.</summary>
     public bool MustRevalidate { get; init; }
 
-    /// <summary>How much older a cached reply may be when no server can be reached.</summary>
+    /// <summary>The maximum age of a cached reply when no server can be reached.</summary>
     public GoDuration StaleIfError { get; init; }
 
     /// <summary>An expression that elements of the reply must match.</summary>

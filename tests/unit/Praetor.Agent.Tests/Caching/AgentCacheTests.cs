@@ -111,6 +111,37 @@ public sealed class AgentCacheTests : IAsyncDisposable
         Assert.Equal((7UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
     }
 
+    /// <summary>Bug: during an outage, a client got status 200 and a reply that was older than it had allowed.</summary>
+    [Theory]
+    [InlineData(0, RpcErrorCode.Unavailable, false)]
+    [InlineData(2, RpcErrorCode.Unavailable, false)]
+    [InlineData(60, RpcErrorCode.Unavailable, true)]
+    [InlineData(60, RpcErrorCode.PermissionDenied, false)]
+    public async Task Reply_beyond_the_maximum_age_is_served_only_within_stale_if_error(
+        int staleIfError,
+        RpcErrorCode error,
+        bool isServed
+    )
+    {
+        var first = RequestAsync("web");
+        (await _servers.NextAsync()).Respond(Services(5));
+        await first;
+        (await _servers.NextAsync()).Respond(RpcError.NoLeader);
+        await _servers.NextAsync();
+        _clock.Advance(TimeSpan.FromSeconds(3));
+        var request = new ServiceSpecificRequest
+        {
+            ServiceName = "web",
+            MaxAge = GoDuration.FromSeconds(2),
+            StaleIfError = GoDuration.FromSeconds(staleIfError),
+        };
+
+        var read = _cache.ReadAsync(CatalogMethods.ServiceNodes, request, _stop.Token).AsTask();
+        (await _servers.NextAsync()).Respond(new RpcError(error, "failed"));
+
+        Assert.Equal(isServed, (await read).Result.Error is null);
+    }
+
     /// <summary>A token that was revoked must not read from the cache for as long as the cache is used.</summary>
     [Fact]
     public async Task Reply_is_dropped_when_the_token_loses_its_permissions()
@@ -177,6 +208,10 @@ public sealed class AgentCacheTests : IAsyncDisposable
         (await _servers.NextAsync()).Respond(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
         Assert.Equal(RpcErrorKind.Unavailable, (await certain).Result.Error?.Kind);
         Assert.Equal(2, (await NamesAsync()).Result.Value?.Count);
+
+        var tolerant = NamesAsync(mustRevalidate: true, staleIfError: 60);
+        (await _servers.NextAsync()).Respond(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
+        Assert.Equal(2, (await tolerant).Result.Value?.Count);
     }
 
     /// <summary>Bug: a hundred of them kept 145 MB for three days.</summary>
@@ -326,11 +361,20 @@ public sealed class AgentCacheTests : IAsyncDisposable
             .AsTask()
             .WaitAsync(Limit);
 
-    private Task<CachedReply<IReadOnlyList<string>?>> NamesAsync(int ageMax = 0, bool mustRevalidate = false) =>
+    private Task<CachedReply<IReadOnlyList<string>?>> NamesAsync(
+        int ageMax = 0,
+        bool mustRevalidate = false,
+        int staleIfError = 0
+    ) =>
         _cache
             .KeepAsync(
                 CatalogMethods.ListDatacenters,
-                new DatacentersRequest { MaxAge = GoDuration.FromSeconds(ageMax), MustRevalidate = mustRevalidate },
+                new DatacentersRequest
+                {
+                    MaxAge = GoDuration.FromSeconds(ageMax),
+                    MustRevalidate = mustRevalidate,
+                    StaleIfError = GoDuration.FromSeconds(staleIfError),
+                },
                 _stop.Token
             )
             .AsTask()

@@ -137,6 +137,25 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         Assert.Equal(["n1", "n2"], Names(await waiting.WaitAsync(Limit)));
     }
 
+    /// <summary>Bug: the cache never saw an error, so its reply had the age 0 throughout an outage.</summary>
+    [Fact]
+    public async Task Cache_queries_a_server_from_the_loss_of_a_subscription_until_the_next_event()
+    {
+        var request = new ServiceSpecificRequest
+        {
+            ServiceName = "web",
+            MinQueryIndex = 5,
+            UseCache = true,
+        };
+        var waiting = _link.CallAsync(HealthMethods.ServiceNodes, request, _stop.Token).AsTask();
+        (await _servers.SubscribedAsync()).Send(Change(5, "n1"), new SnapshotEnd(5), Ended(CallCode.Unavailable));
+        Assert.Equal(99UL, (await waiting.WaitAsync(Limit)).Value.Index);
+
+        (await _servers.SubscribedAsync()).Send(Change(6, "n2"));
+        await Ask(5).WaitAsync(Limit);
+        Assert.Equal(6UL, (await _link.CallAsync(HealthMethods.ServiceNodes, request, _stop.Token)).Value.Index);
+    }
+
     [Fact]
     public async Task Clients_get_the_restored_state_when_the_servers_restore_an_older_one()
     {
@@ -203,7 +222,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
             .. Enumerable.Range(0, instances).Select(it => Change(5, $"n{it}")),
             new SnapshotEnd(5),
         ]);
-        await view.ReadAsync(1, _stop.Token);
+        await view.ReadAsync(1, mustBeCurrent: false, _stop.Token);
 
         view.Leave();
         clock.Advance(TimeSpan.FromSeconds(2));

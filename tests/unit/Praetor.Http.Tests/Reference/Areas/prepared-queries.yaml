@@ -66,7 +66,7 @@ operations:
     summary: Execute a prepared query
     description: >-
       Returns the healthy instances that the query selects. With `cached`, the `Cache-Control` header can set
-      `max-age` and `must-revalidate`. As in Consul 1.16, `stale-if-error` has no effect.
+      `max-age`, `must-revalidate` and `stale-if-error`.
     permission: >-
       `node:read` and `service:read` for each result. If the query has its own `Token`, the permissions of that token
       apply.
