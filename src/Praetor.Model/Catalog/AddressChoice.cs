@@ -1,7 +1,7 @@
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The addresses of a node or a service from which DNS and <c>translate_wan_addrs</c> choose, by Consul's rule. Across
+/// The addresses of a node or a service from which DNS and <c>translate_wan_addrs</c> choose. Across
 /// the WAN, the tags <c>wan</c>, <c>wan_ipv4</c> and <c>wan_ipv6</c> each replace their counterpart if they exist.
 /// </summary>
 /// <param name="Any">The tagged IPv6 address, else the tagged IPv4 address, else the plain address.</param>
@@ -18,7 +18,23 @@ public readonly record struct AddressChoice(string Any, string IPv4, string IPv6
         string plain,
         IReadOnlyDictionary<string, ServiceAddress>? tagged,
         bool isAcrossWan
-    ) => Choose(plain, tag => tagged?.GetValueOrDefault(tag)?.Address, isAcrossWan);
+    )
+    {
+        if (!isAcrossWan || Read("wan") is not { Length: > 0 } wan)
+        {
+            return Choose(plain, Read, isAcrossWan);
+        }
+
+        // The port of the tag "wan" does not belong to the LAN addresses. Agents copy the plain address into the tags
+        // of its family, and such a copy must not override the WAN address that the service has registered.
+        return Choose(
+            wan,
+            tag => tag is "wan_ipv4" or "wan_ipv6" && Read(tag) != plain ? Read(tag) : null,
+            isAcrossWan
+        );
+
+        string? Read(string tag) => tagged?.GetValueOrDefault(tag)?.Address;
+    }
 
     /// <summary>Chooses the port of a service across the WAN. Only the tag <c>wan</c> can replace the port.</summary>
     public static int ChooseWanPort(int plain, IReadOnlyDictionary<string, ServiceAddress>? tagged) =>

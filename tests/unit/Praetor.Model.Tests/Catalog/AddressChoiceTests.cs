@@ -19,4 +19,26 @@ public sealed class AddressChoiceTests
         var choice = AddressChoice.Choose("plain", tags.Split(' ').ToDictionary(static it => it), isAcrossWan);
         Assert.Equal(expected, $"{choice.Any} {choice.IPv4} {choice.IPv6}");
     }
+
+    /// <summary>Bug: another datacenter got the private address, which the agent copies into tags, with the WAN port.</summary>
+    [Theory]
+    [InlineData("wan=public lan_ipv4=own wan_ipv4=own", true, "public public public")]
+    [InlineData("wan=public lan_ipv6=own wan_ipv6=own", true, "public public public")]
+    [InlineData("wan=public lan_ipv4=own wan_ipv4=own wan_ipv6=six", true, "six public six")]
+    [InlineData("wan=public lan_ipv4=own wan_ipv4=own", false, "own own own")]
+    [InlineData("lan_ipv4=other wan_ipv4=own", true, "own own own")]
+    public void WAN_address_of_a_service_overrides_the_copies_of_its_own_address(
+        string tags,
+        bool isAcrossWan,
+        string expected
+    )
+    {
+        var tagged = tags.Split(' ')
+            .Select(static it => it.Split('='))
+            .ToDictionary(static it => it[0], static it => new ServiceAddress { Address = it[1] });
+
+        var choice = AddressChoice.Choose("own", tagged, isAcrossWan);
+
+        Assert.Equal(expected, $"{choice.Any} {choice.IPv4} {choice.IPv6}");
+    }
 }
