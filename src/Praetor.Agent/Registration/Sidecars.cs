@@ -56,6 +56,9 @@ internal static class Sidecars
         var ownerId = owner.ID.Length > 0 ? owner.ID : owner.Name;
         var proxy = AddLocalService(sidecar.Proxy ?? ConnectProxyConfig.Empty, owner);
         var ownPort = ServiceDefinitions.GetPort(sidecar);
+
+        // The mesh balances by the weights of the sidecars.
+        var weights = sidecar.Weights ?? owner.Weights;
         var definition = sidecar with
         {
             Kind = ServiceKinds.ConnectProxy,
@@ -66,7 +69,7 @@ internal static class Sidecars
             Tags = sidecar.Tags is { Count: > 0 } ? sidecar.Tags : owner.Tags ?? sidecar.Tags,
             Meta = sidecar.Meta is { Count: > 0 } ? sidecar.Meta : owner.Meta ?? sidecar.Meta,
             Token = sidecar.Token.Length > 0 ? sidecar.Token : owner.Token,
-            Weights = sidecar.Weights is { Passing: < 1 } weights ? weights with { Passing = 1 } : sidecar.Weights,
+            Weights = weights is { Passing: < 1 } ? weights with { Passing = 1 } : weights,
             Locality = sidecar.Locality ?? owner.Locality,
             Proxy = proxy with
             {

@@ -53,11 +53,20 @@ internal static class ServiceConversion
                     {
                         Native = raw.Get(ServiceDefinitionKeys.Native),
                         SidecarService = raw.Has(ServiceDefinitionKeys.Sidecar)
-                            ? ToDefinition(raw.Get(ServiceDefinitionKeys.Sidecar))
+                            ? ToSidecar(raw.Get(ServiceDefinitionKeys.Sidecar))
                             : null,
                     }
                     : null,
         };
+
+    /// <summary>A sidecar without weights does not get the default weights, because it inherits those of its service.</summary>
+    private static ServiceDefinition ToSidecar(RawConfig raw) =>
+        raw.Has(ServiceDefinitionKeys.WeightPassing) || raw.Has(ServiceDefinitionKeys.WeightWarning)
+            ? ToDefinition(raw)
+            : ToDefinition(raw) with
+            {
+                Weights = null,
+            };
 
     /// <summary>As in Consul, a service of an unknown kind is an ordinary service.</summary>
     public static string ReadKind(RawConfig service) =>

@@ -39,6 +39,20 @@ public sealed class DefinitionTests
         Assert.Equal(GoDuration.FromSeconds(1), check.Interval);
     }
 
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("weights { warning = 3 }", 1)]
+    [InlineData("weights { passing = 3 }", 3)]
+    public void Sidecar_has_weights_only_if_its_definition_sets_one(string weights, int? passing)
+    {
+        var text = $$"""service { name = "web", connect { sidecar_service { {{weights}} } } }""";
+
+        var sidecar = Assert.Single(ScriptedMachine.Accept("a.hcl", text).Services).Connect?.SidecarService;
+
+        Assert.NotNull(sidecar);
+        Assert.Equal(passing, sidecar.Weights?.Passing);
+    }
+
     [Fact]
     public void Singular_and_plural_definitions_of_all_files_are_collected_in_order()
     {

@@ -69,6 +69,23 @@ public sealed class SidecarDefaultsTests
         Assert.Equal(new() { Passing = expected, Warning = 4 }, sidecar.Weights);
     }
 
+    /// <summary>Bug: the mesh sent equal shares to instances with the weights 9 and 1. Consul does that too.</summary>
+    [Fact]
+    public void Sidecar_inherits_the_weights_unless_it_has_its_own()
+    {
+        var owner = Web with
+        {
+            Weights = new() { Passing = 9, Warning = 2 },
+        };
+        var own = new ServiceDefinition
+        {
+            Weights = new() { Passing = 1, Warning = 1 },
+        };
+
+        Assert.Equal(owner.Weights, Sidecars.BuildDefinition(owner, new(), 21000).Weights);
+        Assert.Equal(own.Weights, Sidecars.BuildDefinition(owner, own, 21000).Weights);
+    }
+
     [Fact]
     public void Empty_tags_and_metadata_are_inherited_but_the_tag_override_is_not()
     {
