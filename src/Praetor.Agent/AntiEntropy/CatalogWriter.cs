@@ -44,7 +44,14 @@ internal sealed partial class CatalogWriter(
             await WriteAsync(PendingSync.OfNode, outcome, cancellationToken);
         }
 
-        // 2. Write the services and checks concurrently.
+        // 2. Remove the records that a live entry needs again under another spelling of the ID.
+        if (SharedRecords.ListRemovals(local.View) is [_, ..] removals)
+        {
+            local.Change(SharedRecords.MarkUnsynced);
+            await WriteAsync(new ConcurrentQueue<IReadOnlyList<PendingSync>>([removals]), outcome, cancellationToken);
+        }
+
+        // 3. Write the services and checks concurrently.
         var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_rejected.PlanRound(local.View));
 
         var writers = Enumerable
@@ -53,7 +60,7 @@ internal sealed partial class CatalogWriter(
             .ToList();
         await Task.WhenAll(writers);
 
-        // 3. Without ACLs, write the node last. Every registration above contains it, so it is usually in sync by now.
+        // 4. Without ACLs, write the node last. Every registration above contains it, so it is usually in sync by now.
         if (!isNodeFirst && outcome.Unreachable is null)
         {
             await WriteAsync(PendingSync.OfNode, outcome, cancellationToken);
