@@ -28,6 +28,9 @@ public sealed record AgentSeams
     /// <summary>Where registrations are persisted. Null disables persistence, as in <c>-dev</c>.</summary>
     public required IDisk? Disk { get; init; }
 
+    /// <summary>Identifies the current boot of the host. Saved results of probes count only within the same boot.</summary>
+    public string BootId { get; init; } = "";
+
     /// <summary>One probe for each supported check type, besides TTL and alias checks, which need none.</summary>
     public required IReadOnlyList<ICheckProbe> Probes { get; init; }
 

@@ -217,7 +217,7 @@ public sealed class LocalAgent
     /// one of them.
     /// </summary>
     public void RunChecks(Background background, CancellationToken stopping) =>
-        background.Run("checks", _runner.RunAsync, stopping);
+        background.Run("checks", RunChecksAsync, stopping);
 
     /// <summary>
     /// Applies the reloadable settings of a new configuration. A rejected configuration changes nothing.
@@ -260,6 +260,18 @@ public sealed class LocalAgent
     {
         Events.EndWaits();
         Leaves.EndWaits();
+    }
+
+    private async Task RunChecksAsync(CancellationToken stopping)
+    {
+        try
+        {
+            await _runner.RunAsync(stopping);
+        }
+        finally
+        {
+            Registrar.SaveResults();
+        }
     }
 
     private LeafCache CreateLeafCache(AgentConfig config, AgentSeams seams, Jitter jitter) =>
@@ -359,6 +371,7 @@ public sealed class LocalAgent
             new RegistrationSettings
             {
                 NodeName = config.Node.Name,
+                BootId = seams.BootId,
                 AllowRemoteScripts = config.Checks.EnableScripts,
                 AllowLocalScripts = config.Checks.EnableLocalScripts,
                 MergesCentralConfig = config.Connect.MergesServiceConfig,

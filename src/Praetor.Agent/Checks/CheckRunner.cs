@@ -93,7 +93,7 @@ internal sealed partial class CheckRunner
         {
             if (entry.Type is { } type && CheckKinds.Get(type) != CheckKind.Alias)
             {
-                _schedule.Add(entry.Check.CheckID, entry.Registration, type, now);
+                _schedule.Add(entry.Check.CheckID, entry.Registration, type, now, entry.Check.Status);
             }
             else
             {
@@ -139,6 +139,8 @@ internal sealed partial class CheckRunner
     /// <summary>Runs checks until the agent stops, and then waits for the running probes.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
+        var began = Now;
+        ChangeSchedule(() => _schedule.RunSoon(began));
         var running = new List<Task>();
         try
         {

@@ -13,8 +13,8 @@ internal sealed class CheckRegistrations(
     LocalState local,
     CheckRunner runner,
     DefinitionFiles? files,
-    RegistrationSettings settings,
-    TimeProvider time
+    SavedResults? results,
+    RegistrationSettings settings
 )
 {
     private const string NoServiceManager =
@@ -65,7 +65,7 @@ internal sealed class CheckRegistrations(
     /// <param name="token">The token it is registered with.</param>
     /// <param name="source">Where it comes from.</param>
     /// <param name="previous">
-    /// The check that it replaces, whose status and output it keeps. Without it, a TTL check gets its saved result.
+    /// The check that it replaces, whose status and output it keeps. Without it, the check gets its saved result.
     /// </param>
     public CheckEntry CreateEntry(
         HealthCheck check,
@@ -85,7 +85,7 @@ internal sealed class CheckRegistrations(
                 : null;
         var entry = new CheckEntry
         {
-            Check = previous is null ? WithPersistedState(check, type) : check,
+            Check = previous is null && type is not null ? results?.Restore(check, type) ?? check : check,
             Type = type,
             Token = token,
             Source = source,
@@ -184,7 +184,7 @@ internal sealed class CheckRegistrations(
             type = type with { AliasNode = settings.NodeName };
         }
 
-        // The status is unknown until the check has run or the service has reported.
+        // Without a saved result, the status is unknown until the check has run or the service has reported.
         var check = persisted with
         {
             Node = settings.NodeName,
@@ -229,46 +229,13 @@ internal sealed class CheckRegistrations(
             return RegistrationFault.Rejected($"CheckID {GoQuote.Quote(id)} does not have associated TTL");
         }
 
-        if (files is not null && entry.Type is { } type)
+        if (entry.Type is { } type)
         {
-            files.Save(
-                new PersistedCheckState
-                {
-                    CheckID = id,
-                    Status = status,
-                    Output = local.View.Check(id)?.Check.Output ?? output,
-                    Expires = (time.GetUtcNow() + type.Ttl.ToTimeSpan()).ToUnixTimeSeconds(),
-                }
-            );
+            var kept = local.View.Check(id)?.Check.Output ?? output;
+            results?.SaveReport(entry.Check with { Status = status, Output = kept }, type.Ttl.ToTimeSpan());
         }
 
         return null;
-    }
-
-    /// <summary>A TTL check with its persisted result, unless that has expired.</summary>
-    private HealthCheck WithPersistedState(HealthCheck check, CheckType? type)
-    {
-        if (files is null || type is null || CheckKinds.Get(type) != CheckKind.Ttl)
-        {
-            return check;
-        }
-
-        if (files.State(check.CheckID) is not { } state)
-        {
-            return check;
-        }
-
-        if (state.Expires <= time.GetUtcNow().ToUnixTimeSeconds() || !HealthStatus.IsValid(state.Status))
-        {
-            files.DeleteState(check.CheckID);
-            return check;
-        }
-
-        return check with
-        {
-            Status = state.Status,
-            Output = state.Output,
-        };
     }
 
     /// <summary>Rejects a check that the leader would reject for its size, so that the client gets the error.</summary>

@@ -27,6 +27,7 @@ public sealed class Registrar
     private readonly ServiceRegistrations _services;
     private readonly CheckRegistrations _checks;
     private readonly DefinitionLoading _loading;
+    private readonly SavedResults? _results;
     private readonly ILogger _logger;
 
     internal Registrar(
@@ -43,7 +44,8 @@ public sealed class Registrar
         _local = local;
         _settings = settings;
         _flush = flush;
-        _checks = new CheckRegistrations(local, runner, files, settings, time);
+        _results = files is null ? null : new SavedResults(files, settings.BootId, time, logger);
+        _checks = new CheckRegistrations(local, runner, files, _results, settings);
         _services = new ServiceRegistrations(local, runner, _checks, files, settings, logger);
         _loading = new DefinitionLoading(local, _services, _checks, files, logger);
     }
@@ -166,6 +168,9 @@ public sealed class Registrar
 
     /// <summary>Processes requests until the agent stops.</summary>
     internal Task RunAsync(CancellationToken stopping) => _queue.RunAsync(stopping);
+
+    /// <inheritdoc cref="SavedResults.SaveAtStop"/>
+    internal void SaveResults() => _results?.SaveAtStop(_local.View);
 
     /// <summary>Registers the configured and the persisted definitions. Call it before the loop starts.</summary>
     internal async ValueTask<RegistrationFault?> LoadAsync(FileDefinitions defined)

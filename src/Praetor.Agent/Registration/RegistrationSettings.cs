@@ -5,6 +5,9 @@ internal sealed record RegistrationSettings
 {
     public required string NodeName { get; init; }
 
+    /// <inheritdoc cref="AgentSeams.BootId"/>
+    public string BootId { get; init; } = "";
+
     /// <summary>Whether clients may register commands to run.</summary>
     public required bool AllowRemoteScripts { get; init; }
 

@@ -213,7 +213,8 @@ internal static class CheckDefinitionKeys
     public static readonly ConfigKey<int> SuccessBeforePassing = Keys.Integer(
             "success_before_passing",
             0,
-            "The number of consecutive successes after which the check becomes passing."
+            "The number of consecutive successes after which the check becomes passing. A first run that succeeds "
+                + "counts at once."
         )
         .HasEffect();
 

@@ -1,3 +1,4 @@
+using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
 namespace Praetor.Model.Checks;
@@ -10,6 +11,10 @@ public sealed class CheckSchedule(Random random)
 {
     /// <summary>Shorter intervals are raised to this value, as in Consul.</summary>
     public static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
+
+    // RunSoon spreads the probes over this time, but starts at most about 100 probes per second.
+    private static readonly TimeSpan SoonSpreadMin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SoonSpreadPerProbe = TimeSpan.FromMilliseconds(10);
 
     private readonly Dictionary<string, Scheduled> _checks = new(StringComparer.Ordinal);
 
@@ -39,7 +44,8 @@ public sealed class CheckSchedule(Random random)
     /// <param name="registration">Distinguishes registrations with the same ID. Adding one again changes nothing.</param>
     /// <param name="type">The check's definition. It must not be an alias check, which has no deadlines.</param>
     /// <param name="now">The time.</param>
-    public void Add(string id, long registration, CheckType type, TimeSpan now)
+    /// <param name="status">The check's current status, from which the thresholds count.</param>
+    public void Add(string id, long registration, CheckType type, TimeSpan now, string status = HealthStatus.Critical)
     {
         var replaced = _checks.GetValueOrDefault(id);
         if (replaced?.Registration == registration)
@@ -47,13 +53,24 @@ public sealed class CheckSchedule(Random random)
             return;
         }
 
-        var check = new Scheduled(id, registration, type) { LastOutput = replaced?.LastOutput ?? "" };
+        var check = new Scheduled(id, registration, type, status) { LastOutput = replaced?.LastOutput ?? "" };
         Remove(id);
         _checks.Add(id, check);
-#pragma warning disable RS0030 // The caller supplies the random numbers, and the state machine never uses this class.
-        var firstRun = check.Kind == CheckKind.Ttl ? type.Ttl.ToTimeSpan() : check.Interval * random.NextDouble();
-#pragma warning restore RS0030
-        Arm(check, now + firstRun);
+        Arm(check, now + (check.Kind == CheckKind.Ttl ? type.Ttl.ToTimeSpan() : ChooseDelay(check.Interval)));
+    }
+
+    /// <summary>
+    /// Makes all scheduled probes due within a few seconds. An agent calls this at its start, because a check would
+    /// otherwise lack a result for up to a whole interval.
+    /// </summary>
+    public void RunSoon(TimeSpan now)
+    {
+        var needed = SoonSpreadPerProbe * _runs.Count;
+        var spread = needed > SoonSpreadMin ? needed : SoonSpreadMin;
+        foreach (var check in _runs.ToList())
+        {
+            Arm(check, now + ChooseDelay(spread < check.Interval ? spread : check.Interval));
+        }
     }
 
     /// <summary>Removes a check with its deadline.</summary>
@@ -128,6 +145,10 @@ public sealed class CheckSchedule(Random random)
         return check.LastOutput.Length == 0 ? "TTL expired" : check.LastOutput;
     }
 
+#pragma warning disable RS0030 // The caller supplies the random numbers, and the state machine never uses this class.
+    private TimeSpan ChooseDelay(TimeSpan max) => max * random.NextDouble();
+#pragma warning restore RS0030
+
     private SortedSet<Scheduled> ChooseDeadlines(Scheduled check) => check.Kind == CheckKind.Ttl ? _expiries : _runs;
 
     private void Arm(Scheduled check, TimeSpan due)
@@ -150,7 +171,7 @@ public sealed class CheckSchedule(Random random)
         return check;
     }
 
-    private sealed class Scheduled(string id, long registration, CheckType type)
+    private sealed class Scheduled(string id, long registration, CheckType type, string status)
     {
         /// <summary>Orders by deadline, and then by when the deadline was set, so that no check starves.</summary>
         public static readonly IComparer<Scheduled> ByDeadline = Comparer<Scheduled>.Create(
@@ -168,7 +189,7 @@ public sealed class CheckSchedule(Random random)
         public TimeSpan Interval { get; } =
             type.Interval.ToTimeSpan() > IntervalMin ? type.Interval.ToTimeSpan() : IntervalMin;
 
-        public CheckThresholds Thresholds { get; } = new(type);
+        public CheckThresholds Thresholds { get; } = new(type, status);
 
         public string LastOutput { get; set; } = "";
 

@@ -12,14 +12,17 @@ public sealed class CheckThresholds
     private int _successes;
     private int _failures;
 
-    public CheckThresholds(CheckType type)
+    /// <param name="type">The definition with the thresholds.</param>
+    /// <param name="status">The check's status before the first result.</param>
+    public CheckThresholds(CheckType type, string status = HealthStatus.Critical)
     {
         _successesWanted = type.SuccessBeforePassing;
         _failuresBeforeCritical = type.FailuresBeforeCritical;
         _failuresBeforeWarning = type.FailuresBeforeWarning > 0 ? type.FailuresBeforeWarning : _failuresBeforeCritical;
-        // Both counters start at their thresholds, so that the first result decides.
+        // A first success counts at once. A check is also critical if its result is merely unknown, for example after a
+        // crash of the agent, and a healthy service must not stay out of discovery for several intervals then.
         _successes = _successesWanted;
-        _failures = _failuresBeforeCritical;
+        _failures = status == HealthStatus.Critical ? _failuresBeforeCritical : 0;
     }
 
     /// <summary>Counts a probe's result towards the thresholds for a change of status.</summary>

@@ -3,7 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Services;
 
 /// <summary>
-/// What a TTL check last reported, kept on disk in Consul's form: <c>checks/state/SHA-256 of the ID</c>.
+/// The last result of a check, kept on disk in Consul's form: <c>checks/state/SHA-256 of the ID</c>. The agent saves
+/// each report of a TTL check, and saves the results of other checks when it stops.
 /// </summary>
 [JsonRecord(GoType = "agent.persistedCheckState", IgnoresUnknown = true)]
 public sealed partial record PersistedCheckState
@@ -18,4 +19,8 @@ public sealed partial record PersistedCheckState
 
     /// <summary>When the status expires, in seconds since 1970.</summary>
     public long Expires { get; init; }
+
+    /// <summary>The boot of the host in which the agent saved the result. Empty for the report of a TTL check.</summary>
+    [JsonField(OmitEmpty = true)]
+    public string BootID { get; init; } = "";
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Praetor.Files;
@@ -17,6 +18,14 @@ public static class MachineId
 
     /// <summary>Returns the host's UUID in lower case, or an empty string if none can be read.</summary>
     public static string Find() => Read(Product) ?? Read(System) ?? Read(Boot) ?? "";
+
+    /// <summary>
+    /// Returns a text that changes when the host boots. Without Linux's boot ID, it is the minute in which the monotonic
+    /// clock started. That text can also change when the wall clock is set, or when the host sleeps.
+    /// </summary>
+    public static string FindBoot(TimeProvider time) =>
+        Read(Boot)
+        ?? (time.GetUtcNow() - time.GetElapsedTime(0)).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
 
     /// <summary>
     /// Derives a node ID from the host's ID. It hashes the ID as Consul does, because the IDs from one manufacturer or

@@ -511,6 +511,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             Tokens = role.Tokens,
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,
+            BootId = MachineId.FindBoot(TimeProvider.System),
             Probes = CheckProbes.All(TimeProvider.System, () => CheckTls.Read(_config, certificates)),
             OpenFilesMax = OpenFileLimit.Current,
             Commands = new CommandRunner(),

@@ -27,7 +27,7 @@ internal sealed class RegistrarWorld
 
     private readonly SimWorld _world = new(seed: 5);
 
-    public RegistrarWorld(IDisk? disk = null, bool allowScripts = false, string nodeName = "n")
+    public RegistrarWorld(IDisk? disk = null, bool allowScripts = false, string nodeName = "n", string bootId = "first")
     {
         Tcp = new ScriptedProbe(_world);
         Runner = new CheckRunner(
@@ -45,6 +45,7 @@ internal sealed class RegistrarWorld
             new RegistrationSettings
             {
                 NodeName = nodeName,
+                BootId = bootId,
                 AllowRemoteScripts = allowScripts,
                 AllowLocalScripts = allowScripts,
                 SidecarPortMin = 21000,

@@ -31,6 +31,34 @@ public sealed class CheckScheduleTests
         Assert.True(_schedule.NextProbe <= At(110));
     }
 
+    /// <summary>Bug: after a restart of the agent, a check was critical for up to its whole interval.</summary>
+    [Theory]
+    [InlineData(100, 1800, 5)]
+    [InlineData(100, 2, 2)]
+    [InlineData(2000, 1800, 20)]
+    public void Probes_that_run_soon_are_spread_over_a_few_seconds(int count, int interval, int spread)
+    {
+        _schedule.Add("ttl", 1, TenSecondsGood, At(0));
+        for (var i = 0; i < count; i++)
+        {
+            _schedule.Add("c" + i, 1, EveryTenSeconds with { Interval = GoDuration.FromSeconds(interval) }, At(0));
+        }
+
+        _schedule.RunSoon(At(0));
+
+        var early = 0;
+        while (_schedule.TakeProbe(At(spread) / 2) is not null)
+        {
+            early++;
+        }
+
+        while (_schedule.TakeProbe(At(spread)) is not null) { }
+
+        Assert.InRange(early, count / 4, 3 * count / 4);
+        Assert.Null(_schedule.NextProbe);
+        Assert.Equal(At(10), _schedule.NextExpiry);
+    }
+
     [Fact]
     public void Next_run_keeps_the_phase_of_the_interval_and_is_at_least_half_an_interval_away()
     {

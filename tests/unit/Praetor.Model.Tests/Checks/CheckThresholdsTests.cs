@@ -9,7 +9,7 @@ namespace Praetor.Model.Tests.Checks;
 public sealed class CheckThresholdsTests
 {
     [Fact]
-    public void First_result_sets_the_status_regardless_of_the_thresholds()
+    public void First_result_of_a_critical_check_counts_regardless_of_the_thresholds()
     {
         var type = new CheckType { SuccessBeforePassing = 3, FailuresBeforeCritical = 3 };
         Assert.Equal(HealthStatus.Passing, new CheckThresholds(type).Evaluate(HealthStatus.Passing));
