@@ -106,6 +106,9 @@ public sealed partial class RemoteServerLink : IServerLink, IDisposable
         }
     }
 
+    /// <summary>Whether a live server at that address runs Praetor. Thread-safe and non-blocking.</summary>
+    public bool IsPraetor(ServerAddress server) => _alive.Any(it => it.IsPraetor && it.Address == server);
+
     /// <summary>Updates the list of live servers from the LAN pool. Thread-safe and non-blocking.</summary>
     public void MembersChanged()
     {

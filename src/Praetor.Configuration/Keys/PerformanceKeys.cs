@@ -40,7 +40,7 @@ internal static class PerformanceKeys
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveInterval = Keys.Duration(
             "performance.grpc_keepalive_interval",
             "30s",
-            "The time between keepalive pings on gRPC connections."
+            "The time between keepalive pings on gRPC connections. A client agent uses at most 4s for a Praetor server."
         )
         .StartsAt(GoDuration.FromSeconds(1))
         .CapsAt(KeyRanges.TimerMax)
@@ -49,7 +49,8 @@ internal static class PerformanceKeys
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveTimeout = Keys.Duration(
             "performance.grpc_keepalive_timeout",
             "20s",
-            "How long the agent waits for the response to a keepalive ping before it closes the gRPC connection."
+            "How long the agent waits for the response to a keepalive ping before it closes the gRPC connection. "
+                + "A client agent waits at most 7s for a Praetor server."
         )
         .StartsAt(GoDuration.FromSeconds(1))
         .CapsAt(KeyRanges.TimerMax)

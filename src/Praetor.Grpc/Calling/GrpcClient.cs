@@ -27,6 +27,12 @@ public sealed class GrpcClient(
 {
     private readonly ServerChannels _channels = new(dialer, keepAlive, keepAliveTimeout, meters);
 
+    /// <summary>
+    /// Whether a server may be pinged every few seconds. Consul's gRPC library closes the connection of a client that
+    /// pings too often. The function must not block.
+    /// </summary>
+    public Func<ServerAddress, bool> AllowsFrequentPings { get; set; } = static _ => false;
+
     public void Dispose() => _channels.Dispose();
 
     public async IAsyncEnumerable<SubscriptionEvent> SubscribeAsync(
@@ -35,7 +41,9 @@ public sealed class GrpcClient(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var service = new Protos.StateChangeSubscription.StateChangeSubscriptionClient(_channels.To(server));
+        var service = new Protos.StateChangeSubscription.StateChangeSubscriptionClient(
+            _channels.To(server, AllowsFrequentPings(server))
+        );
         using var call = service.Subscribe(request.ToMessage(), cancellationToken: cancellationToken);
         for (var isEnded = false; !isEnded; )
         {
@@ -56,7 +64,11 @@ public sealed class GrpcClient(
     {
         try
         {
-            return (TReply)await new MethodCalls(_channels.To(server), cancellationToken).CallAsync(method, request);
+            return (TReply)
+                await new MethodCalls(_channels.To(server, AllowsFrequentPings(server)), cancellationToken).CallAsync(
+                    method,
+                    request
+                );
         }
         catch (RpcException failed)
         {

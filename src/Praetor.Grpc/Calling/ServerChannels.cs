@@ -22,20 +22,59 @@ internal sealed class ServerChannels : IDisposable
     // servers do not accumulate. A channel owns no connection, so its calls continue.
     private const int ChannelsMax = 1024;
 
+    // With these times, a blocking query leaves a silent connection within 15 seconds, as on an RPC connection.
+    private static readonly TimeSpan WatchedKeepAlive = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan WatchedKeepAliveTimeout = TimeSpan.FromSeconds(7);
+
     private static readonly HttpRequestOptionsKey<ServerAddress> ServerKey = new("server");
 
     private readonly ServerDialer _dialer;
     private readonly GrpcMetrics _metrics;
     private readonly SocketsHttpHandler _connections;
-    private readonly ConcurrentDictionary<ServerAddress, GrpcChannel> _channels = [];
+    private readonly SocketsHttpHandler _watchedConnections;
+    private readonly ConcurrentDictionary<(ServerAddress Server, bool IsWatched), GrpcChannel> _channels = [];
     private long _lastBehindGateway;
 
     public ServerChannels(ServerDialer dialer, TimeSpan keepAlive, TimeSpan keepAliveTimeout, IMeterFactory? meters)
     {
         _dialer = dialer;
         _metrics = new GrpcMetrics("client", meters);
+        _connections = CreateConnections(keepAlive, keepAliveTimeout);
+        _watchedConnections = CreateConnections(
+            keepAlive < WatchedKeepAlive ? keepAlive : WatchedKeepAlive,
+            keepAliveTimeout < WatchedKeepAliveTimeout ? keepAliveTimeout : WatchedKeepAliveTimeout
+        );
+    }
+
+    /// <summary>
+    /// Whether a call failed because no connection could be opened, so that the server has received nothing.
+    /// </summary>
+    public static bool WasNotSent(RpcException failed) =>
+        failed.Status.DebugException?.InnerException is UnreachableException;
+
+    /// <summary>The channel for a generated client.</summary>
+    /// <param name="isWatched">Whether the connection is pinged every few seconds while it has calls.</param>
+    public GrpcChannel To(ServerAddress server, bool isWatched)
+    {
+        if (_channels.Count >= ChannelsMax)
+        {
+            _channels.Clear();
+        }
+
+        return _channels.GetOrAdd((server, isWatched), NewChannel);
+    }
+
+    public void Dispose()
+    {
+        _connections.Dispose();
+        _watchedConnections.Dispose();
+        _metrics.Dispose();
+    }
+
+    private SocketsHttpHandler CreateConnections(TimeSpan keepAlive, TimeSpan keepAliveTimeout)
+    {
 #pragma warning disable RS0030 // This handler does no handshake: its addresses are http, and the dialer adds TLS.
-        _connections = new SocketsHttpHandler
+        return new SocketsHttpHandler
         {
             UseProxy = false,
             UseCookies = false,
@@ -51,37 +90,16 @@ internal sealed class ServerChannels : IDisposable
     }
 
     /// <summary>
-    /// Whether a call failed because no connection could be opened, so that the server has received nothing.
-    /// </summary>
-    public static bool WasNotSent(RpcException failed) =>
-        failed.Status.DebugException?.InnerException is UnreachableException;
-
-    /// <summary>The channel for a generated client.</summary>
-    public GrpcChannel To(ServerAddress server)
-    {
-        if (_channels.Count >= ChannelsMax)
-        {
-            _channels.Clear();
-        }
-
-        return _channels.GetOrAdd(server, NewChannel);
-    }
-
-    public void Dispose()
-    {
-        _connections.Dispose();
-        _metrics.Dispose();
-    }
-
-    /// <summary>
     /// Passing an HttpClient instead of a handler disables the library's own sockets and load balancing.
     /// </summary>
-    private GrpcChannel NewChannel(ServerAddress server) =>
+    private GrpcChannel NewChannel((ServerAddress Server, bool IsWatched) to) =>
         GrpcChannel.ForAddress(
-            $"http://{ChooseUriAuthority(server)}",
+            $"http://{ChooseUriAuthority(to.Server)}",
             new GrpcChannelOptions
             {
-                HttpClient = new HttpClient(new ServerHandler(server, _metrics, _connections))
+                HttpClient = new HttpClient(
+                    new ServerHandler(to.Server, _metrics, to.IsWatched ? _watchedConnections : _connections)
+                )
                 {
                     Timeout = Timeout.InfiniteTimeSpan,
                 },

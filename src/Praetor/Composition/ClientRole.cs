@@ -57,6 +57,7 @@ internal sealed class ClientRole : IAgentRole
             Uses = _cluster.Uses,
         };
         RemoteLink.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
+        _outgoing.Grpc.AllowsFrequentPings = RemoteLink.IsPraetor;
         Tokens = new TokenResolver(
             config.Acl.Settings,
             new TokenSeams

@@ -51,6 +51,28 @@ def test_blocking_query_leaves_a_silent_connection(servers, fault):
     assert time.monotonic() - began < MOVE_SECONDS, "the blocking query moves soon"
 
 
+@pytest.mark.full(reason="it waits for the timeouts of silent connections")
+def test_blocking_health_query_leaves_a_silent_subscription(servers):
+    agent, _ = start_connected_client()
+    registration = {"Node": "outside", "Address": "192.0.2.1", "Service": {"Service": "web", "Port": 1}}
+    servers[0].put("/v1/catalog/register", registration).require_ok()
+    index = agent.get("/v1/health/service/web").index
+    subscribed = agent.get(f"/v1/health/service/web?index={index}&wait=1s")
+    assert subscribed.headers["X-Consul-Query-Backend"] == "streaming", "the agent has a subscription"
+    waiting = run_in_background(lambda: agent.get(f"/v1/health/service/web?index={subscribed.index}"))
+
+    ports = ", ".join(line.split()[2].rpartition(":")[2] for line in list_server_connections(agent))
+    set_firewall(
+        f"ip saddr {agent.address} tcp sport {{ {ports} }} drop",
+        f"ip daddr {agent.address} tcp dport {{ {ports} }} drop",
+    )
+    began = time.monotonic()
+    servers[0].put("/v1/catalog/register", {**registration, "Service": {"Service": "web", "Port": 2}}).require_ok()
+
+    assert waiting.result().json[0]["Service"]["Port"] == 2, "the blocking query gets the change"
+    assert time.monotonic() - began < MOVE_SECONDS, "the subscription moves soon"
+
+
 def test_write_of_an_impatient_client_does_not_arrive_later(agent):
     client = start_client(1)
     wait_until(lambda: try_write(client, "k"), "the client agent writes")
