@@ -32,7 +32,7 @@ public static class CheckOutput
                 break;
             }
 
-            kept.Append(rune.ToString());
+            kept.Append(rune);
         }
 
         return kept.ToString();

@@ -1,5 +1,5 @@
-using System.Net;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Network;
 using Praetor.Model.Membership;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
@@ -38,7 +38,9 @@ internal sealed class ClusterQueries(IRemoteServers remote, ChoiceSettings setti
         if (own is null && others.Count(static it => it.HasLeader) > 1)
         {
             var joined = await settings.ResolveJoinAddresses(stopping);
-            var told = servers.Alive.FindAll(it => joined.Contains(IPEndPoint.Parse(it.Address.Address).Address));
+            var told = servers.Alive.FindAll(it =>
+                IPText.TryParseEndPoint(it.Address.Address, out var endpoint) && joined.Contains(endpoint.Address)
+            );
             others = others.ConvertAll(it => it with { IsJoined = told.Exists(it.Cluster.MayContain) });
         }
 

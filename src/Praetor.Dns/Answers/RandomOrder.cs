@@ -45,9 +45,9 @@ internal sealed class RandomOrder(Random seeds)
     public void Draw(ReadOnlySpan<uint> values, Span<uint> drawn)
     {
         Begin(values.Length);
-        foreach (ref var value in drawn)
+        for (var i = 0; i < drawn.Length; i++)
         {
-            value = values[Next()];
+            drawn[i] = values[Next()];
         }
     }
 }

@@ -24,7 +24,7 @@ public static class GoString
         while (!bytes.IsEmpty)
         {
             var isRune = Rune.DecodeFromUtf8(bytes, out var rune, out var length) == OperationStatus.Done;
-            _ = isRune ? text.Append(rune.ToString()) : text.Append((char)(EscapeBase + bytes[0]));
+            _ = isRune ? text.Append(rune) : text.Append((char)(EscapeBase + bytes[0]));
             bytes = bytes[(isRune ? length : 1)..];
         }
 

@@ -70,7 +70,7 @@ internal sealed partial class Revocations(
     /// such a server in gossip. That claim is false if the state has system metadata, which no such server survives.
     /// </summary>
     internal static bool CanRecord(StateView state, bool gossipHasOldServer) =>
-        !gossipHasOldServer || state.ListSystemMetadata().Any();
+        !gossipHasOldServer || state.ListSystemMetadata().Count > 0;
 
     // The accessor ID cannot serve as the key, because the next node with the same name gets the same accessor ID.
     private static string DeriveKey(string secret) => KeyPrefix + UuidText.Derive($"revoked/{secret}");

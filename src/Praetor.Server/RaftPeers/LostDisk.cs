@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
@@ -82,7 +83,7 @@ internal sealed partial class LostDisk(ServerCore core, string raftDirectory)
             var isSuspect =
                 core.Raft.View.Configuration.Servers is [var only]
                 && only.Id == core.LocalId
-                && IPEndPoint.TryParse(leader.Address, out var endpoint)
+                && IPText.TryParseEndPoint(leader.Address, out var endpoint)
                 && (await resolve(stopping)).Contains(endpoint.Address);
             var isCopy = isSuspect ? await CompareOriginsAsync(leader, stopping) : null;
             if (isCopy == false)

@@ -80,7 +80,7 @@ internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
         }
         else if (_hasBadIndex || _argument >= values.Count)
         {
-            _output.Append("%!").Append(directive.Verb.ToString()).Append(_hasBadIndex ? "(BADINDEX)" : "(MISSING)");
+            _output.Append("%!").Append(directive.Verb).Append(_hasBadIndex ? "(BADINDEX)" : "(MISSING)");
         }
         else
         {

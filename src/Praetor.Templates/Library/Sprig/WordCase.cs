@@ -63,11 +63,9 @@ internal static class WordCase
             output.Length -= isFirst && hasWord ? 1 : 0;
             isInCapitals = (isFirst || isInCapitals) && Rune.IsUpper(rune);
             output.Append(
-                (
-                    isFirst ? GoStrings.Upper(rune)
-                    : isInCapitals ? GoStrings.Lower(rune)
-                    : rune
-                ).ToString()
+                isFirst ? GoStrings.Upper(rune)
+                : isInCapitals ? GoStrings.Lower(rune)
+                : rune
             );
             (isFirst, hasWord) = (false, true);
         }
@@ -99,10 +97,7 @@ internal static class WordCase
             }
 
             isInNumberedWord = kinds[at] == Kind.Number || (isInNumberedWord && kinds[at] == Kind.Lower);
-            _ =
-                kinds[at] == Kind.Connector
-                    ? output.Append(connector)
-                    : output.Append(GoStrings.Lower(runes[at]).ToString());
+            _ = kinds[at] == Kind.Connector ? output.Append(connector) : output.Append(GoStrings.Lower(runes[at]));
         }
 
         return output.ToString();

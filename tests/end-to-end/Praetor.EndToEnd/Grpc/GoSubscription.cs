@@ -27,7 +27,7 @@ internal sealed class GoSubscription : IAsyncDisposable
             {
                 if (line is not null)
                 {
-                    _lines.Writer.TryWrite(JsonDocument.Parse(line).RootElement);
+                    _lines.Writer.TryWrite(JsonElement.Parse(line));
                 }
             }
         );

@@ -19,7 +19,7 @@ internal sealed record RecordedSubscription(
 
     public static IReadOnlyDictionary<int, RecordedSubscription> ReadAll() =>
         File.ReadLines(Path.Combine(Repository.Root, "tests/unit/Praetor.Grpc.Tests/Captures/subscriptions.jsonl"))
-            .Select(static line => JsonDocument.Parse(line).RootElement)
+            .Select(static line => JsonElement.Parse(line))
             .Where(static row => row.GetProperty("id").GetString()!.StartsWith("subscribe/", StringComparison.Ordinal))
             .ToDictionary(static row => int.Parse(row.GetProperty("id").GetString()![^4..]), Read);
 

@@ -124,7 +124,7 @@ public sealed class SnapshotCommandTests : IDisposable
 
         static (string Type, JsonElement Data) Read(string line)
         {
-            var root = JsonDocument.Parse(line).RootElement;
+            var root = JsonElement.Parse(line);
             return (root.GetProperty("Type").GetString() ?? "", root.GetProperty("Data"));
         }
     }

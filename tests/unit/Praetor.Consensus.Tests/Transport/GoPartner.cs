@@ -43,7 +43,7 @@ internal sealed class GoPartner : IAsyncDisposable
     }
 
     /// <summary>What it says of itself.</summary>
-    public JsonElement State() => JsonDocument.Parse(Get("/state")).RootElement;
+    public JsonElement State() => JsonElement.Parse(Get("/state"));
 
     /// <summary>Its entries, as JSON.</summary>
     public string Entries(ulong from) => Get($"/entries?from={from}");

@@ -191,6 +191,7 @@ public sealed class Re2SyntaxTests
     {
         foreach (var seed in TestSeeds.Range(0, 20_000))
         {
+            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
             var random = new Random(seed);
             var expression = new StringBuilder();
             for (var pieces = random.Next(1, 12); pieces > 0; pieces--)

@@ -20,7 +20,7 @@ public sealed class EntryMessageTests
     public void Entries_of_every_topic_are_written_as_Consul_writes_them()
     {
         var rows = File.ReadLines("Captures/entry-events.jsonl")
-            .Select(static line => JsonDocument.Parse(line).RootElement)
+            .Select(static line => JsonElement.Parse(line))
             .ToList();
         Assert.Equal(14, rows.Count);
         Assert.All(

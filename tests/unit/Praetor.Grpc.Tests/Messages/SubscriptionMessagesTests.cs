@@ -60,7 +60,7 @@ public sealed class SubscriptionMessagesTests
     private static IReadOnlyList<byte[]> Recorded(Func<JsonElement, IEnumerable<string>> messages) =>
         [
             .. File.ReadLines("Captures/subscriptions.jsonl")
-                .SelectMany(line => messages(JsonDocument.Parse(line).RootElement))
+                .SelectMany(line => messages(JsonElement.Parse(line)))
                 .Select(Convert.FromHexString),
         ];
 }

@@ -19,7 +19,7 @@ public sealed class FilterFuzzTests
         DecoderFuzz.RunTexts(
             [
                 .. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Filters", "cases.jsonl"))
-                    .Select(static line => JsonDocument.Parse(line).RootElement.GetProperty("filter").GetString()!),
+                    .Select(static line => JsonElement.Parse(line).GetProperty("filter").GetString()!),
             ],
             static text =>
             {

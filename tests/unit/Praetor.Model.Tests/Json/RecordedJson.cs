@@ -7,5 +7,5 @@ internal static class RecordedJson
 {
     public static IEnumerable<JsonElement> Rows(string file) =>
         File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Captures", file))
-            .Select(line => JsonDocument.Parse(line).RootElement);
+            .Select(line => JsonElement.Parse(line));
 }

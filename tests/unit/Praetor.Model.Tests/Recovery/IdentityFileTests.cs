@@ -3,6 +3,7 @@ using Praetor.Model.Recovery;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Gossip;
 using Xunit;
+using Hpke = Praetor.Model.Recovery.Hpke;
 
 namespace Praetor.Model.Tests.Recovery;
 

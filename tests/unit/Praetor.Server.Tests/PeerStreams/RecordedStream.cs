@@ -38,5 +38,5 @@ internal static class RecordedStream
     public static string Text(this JsonElement element, string name) => element.GetProperty(name).GetString() ?? "";
 
     private static List<JsonElement> ReadRows(string name) =>
-        [.. File.ReadLines($"Captures/{name}.jsonl").Select(static line => JsonDocument.Parse(line).RootElement)];
+        [.. File.ReadLines($"Captures/{name}.jsonl").Select(static line => JsonElement.Parse(line))];
 }
