@@ -6,7 +6,7 @@ namespace Praetor.Certificates.Connections;
 
 /// <summary>
 /// The side that opens TLS connections. A handshake with a server that is not trusted throws
-/// <see cref="UntrustedPeerException"/>, which an HTTP client wraps.
+/// <see cref="UntrustedPeerException"/>, which the framework wraps.
 /// </summary>
 public sealed record TlsClient
 {

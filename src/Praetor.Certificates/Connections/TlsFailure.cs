@@ -15,20 +15,22 @@ public static partial class TlsFailure
     public static string? FindReason(Exception failure)
     {
         var innermost = failure.GetBaseException();
-        if (Alert().Match(innermost.Message) is { Success: true } alert && innermost is not UntrustedPeerException)
+        if (innermost is UntrustedPeerException)
+        {
+            return innermost.Message;
+        }
+
+        if (Alert().Match(innermost.Message) is { Success: true } alert)
         {
             return $"remote error: tls: {alert.Groups[1].Value}";
         }
 
         for (var cause = failure; cause is not null; cause = cause.InnerException)
         {
-            switch (cause)
+            if (cause is AuthenticationException)
             {
-                case UntrustedPeerException:
-                    return cause.Message;
-                case AuthenticationException:
-                    // Errors of the system's TLS library have an inner exception.
-                    return cause.InnerException is null ? NotTls : $"tls: {innermost.Message}";
+                // Errors of the system's TLS library have an inner exception.
+                return cause.InnerException is null ? NotTls : $"tls: {innermost.Message}";
             }
         }
 

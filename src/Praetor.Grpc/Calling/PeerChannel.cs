@@ -91,7 +91,7 @@ internal sealed class PeerChannel : IDisposable
             var reason = failed switch
             {
                 OperationCanceledException => "i/o timeout",
-                UntrustedPeerException untrusted => untrusted.Details,
+                _ when failed.GetBaseException() is UntrustedPeerException untrusted => untrusted.Details,
                 _ => TlsFailure.FindReason(failed) ?? failed.Message,
             };
             throw new IOException($"dial tcp {_target.Address}: {reason}");

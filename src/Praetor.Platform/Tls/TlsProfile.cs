@@ -283,7 +283,10 @@ public sealed class TlsProfile
                 throw;
             }
 
-            var reason = fault() ?? (rejected as UntrustedPeerException)?.Details ?? TlsFailure.FindReason(rejected);
+            var reason =
+                fault()
+                ?? (rejected.GetBaseException() as UntrustedPeerException)?.Details
+                ?? TlsFailure.FindReason(rejected);
             throw new IOException($"TLS handshake failed: {reason}", rejected);
         }
     }

@@ -108,7 +108,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         catch (AuthenticationException failure)
         {
             await tls.DisposeAsync();
-            var rejection = RpcError.Invalid($"TLS handshake failed: {failure.Message}");
+            var rejection = RpcError.Invalid($"TLS handshake failed: {failure.GetBaseException().Message}");
             rejected(rejection);
             throw new IOException(rejection.Text, failure);
         }
