@@ -102,6 +102,13 @@ internal sealed class RequestTrace
         Activity.Current = null;
         var span = source.StartActivity(name, kind, parent);
         Activity.Current = null;
+
+        // .NET marks its own trace IDs as random. Older libraries discard a traceparent that has an unknown flag.
+        if (span is not null && parent == default)
+        {
+            span.ActivityTraceFlags &= ActivityTraceFlags.Recorded;
+        }
+
         return span;
     }
 
