@@ -9,6 +9,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Port;
 using Praetor.ServerCalls;
+using Praetor.Sockets;
 
 namespace Praetor.Rpc.Pool;
 
@@ -341,7 +342,12 @@ public sealed partial class ServerConnections(
             ConnectionKind.MultiplexedCalls,
             CancellationToken.None
         );
-        return new ServerSession(connection, reset: () => socket.Close(timeout: 0), time);
+        return new ServerSession(
+            connection,
+            reset: () => socket.Close(timeout: 0),
+            () => TcpState.ReadAckAge(socket),
+            time
+        );
     }
 
     /// <summary>

@@ -26,12 +26,13 @@ internal sealed class ServerSession : IAsyncDisposable
 
     /// <param name="connection">The connection; the session owns it.</param>
     /// <param name="reset">Closes the connection's socket, and discards the data that the kernel has not delivered.</param>
+    /// <param name="readAckAge">See <see cref="UnansweredWrites"/>.</param>
     /// <param name="time">For timeouts.</param>
-    public ServerSession(Stream connection, Action reset, TimeProvider time)
+    public ServerSession(Stream connection, Action reset, Func<TimeSpan?> readAckAge, TimeProvider time)
     {
         _connection = connection;
         _session = new YamuxSession(connection, isClient: true, time);
-        _writes = new UnansweredWrites(_session, Reset, time);
+        _writes = new UnansweredWrites(_session, Reset, readAckAge, time);
         _silence = new SilenceWatch(_session, Reset, time);
         _running = _session.RunAsync(_stopping.Token);
 

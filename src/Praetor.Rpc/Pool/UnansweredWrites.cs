@@ -8,8 +8,9 @@ namespace Praetor.Rpc.Pool;
 /// </summary>
 /// <remarks>
 /// A reset fails all calls on the connection, and any client can give up on its own write. The connection is therefore
-/// reset only if the server has not even responded to pings, and only when no other write waits on it. If the agent
-/// itself gives up on the server, the reset does not wait for the other writes, which then fail too.
+/// reset only if the server has not even responded to pings. If the server's host still acknowledges packets, the server
+/// has only paused and already has the write, so the reset waits for the other writes. It does not wait if the network
+/// is down, or if the agent itself gives up on the server.
 /// </remarks>
 internal sealed class UnansweredWrites : IDisposable
 {
@@ -21,6 +22,7 @@ internal sealed class UnansweredWrites : IDisposable
 
     private readonly YamuxSession _session;
     private readonly Action _reset;
+    private readonly Func<TimeSpan?> _readAckAge;
     private readonly TimeProvider _time;
     private readonly ITimer _timer;
 
@@ -32,9 +34,10 @@ internal sealed class UnansweredWrites : IDisposable
     private bool _isGivenUp;
 
     /// <param name="reset">Resets the connection. It must not block, and may be called more than once.</param>
-    public UnansweredWrites(YamuxSession session, Action reset, TimeProvider time)
+    /// <param name="readAckAge">Returns the time since the last TCP acknowledgement, or null if that is unknown.</param>
+    public UnansweredWrites(YamuxSession session, Action reset, Func<TimeSpan?> readAckAge, TimeProvider time)
     {
-        (_session, _reset, _time) = (session, reset, time);
+        (_session, _reset, _readAckAge, _time) = (session, reset, readAckAge, time);
         _timer = time.CreateTimer(_ => PingAndCheck(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -90,6 +93,9 @@ internal sealed class UnansweredWrites : IDisposable
         }
     }
 
+    // The pings give the host something to acknowledge.
+    private bool IsHostResponding() => _readAckAge() < SilenceMax;
+
     private void PingAndCheck()
     {
         _session.Ping();
@@ -106,8 +112,8 @@ internal sealed class UnansweredWrites : IDisposable
             _isGivenUp &= _failedAt is not null;
             needsReset =
                 _failedAt is not null
-                && (_waiting == 0 || _isGivenUp)
-                && _time.GetElapsedTime(Math.Max(heardAt, _watchedSince)) >= SilenceMax;
+                && _time.GetElapsedTime(Math.Max(heardAt, _watchedSince)) >= SilenceMax
+                && (_waiting == 0 || _isGivenUp || !IsHostResponding());
             if (!needsReset && (_waiting > 0 || _failedAt is not null))
             {
                 return;

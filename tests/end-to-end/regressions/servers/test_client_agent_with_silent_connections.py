@@ -73,16 +73,20 @@ def test_blocking_health_query_leaves_a_silent_subscription(servers):
     assert time.monotonic() - began < MOVE_SECONDS, "the subscription moves soon"
 
 
-def test_write_of_an_impatient_client_does_not_arrive_later(agent):
+@pytest.mark.parametrize("other_write_waits", [False, True])
+def test_write_of_an_impatient_client_does_not_arrive_later(agent, other_write_waits):
     client = start_client(1)
     wait_until(lambda: try_write(client, "k"), "the client agent writes")
     connections = {line.split()[2] for line in list_server_connections(client)}
     set_firewall(f"ip saddr {client.address} tcp dport 8300 drop", f"ip daddr {client.address} tcp sport 8300 drop")
 
+    if other_write_waits:
+        run_in_background(lambda: try_write(client, "patient", timeout=60))
     assert not try_write(client, "late", timeout=0.3)
     wait_until(
         lambda: connections - {line.split()[2] for line in list_server_connections(client)},
-        "the client agent resets its connection",
+        "the client agent resets its connection before the timeout for silent connections",
+        seconds=8,
     )
     set_firewall()
 

@@ -25,13 +25,14 @@ public sealed class FailedWriteTests : IServerLink, IAsyncDisposable
     private readonly ServerSession _client;
     private readonly YamuxSession _server;
     private Task _serving = Task.CompletedTask;
+    private TimeSpan _ackAge;
     private bool _isReset;
     private bool? _wasCallerGone;
 
     public FailedWriteTests()
     {
         var (near, far) = DuplexStream.Create();
-        _client = new ServerSession(near, () => _isReset = true, _clock);
+        _client = new ServerSession(near, () => _isReset = true, () => _ackAge, _clock);
         _server = new YamuxSession(far, isClient: false, TimeProvider.System);
     }
 
@@ -59,6 +60,19 @@ public sealed class FailedWriteTests : IServerLink, IAsyncDisposable
         Assert.False(_isReset);
 
         await patient();
+        Assert.True(_isReset);
+    }
+
+    /// <summary>Bug: another write kept the connection open, so the failed write arrived when the network healed.</summary>
+    [Fact]
+    public async Task Reset_does_not_wait_for_other_writes_if_the_network_is_down()
+    {
+        var impatient = BeginWrite();
+        BeginWrite();
+        _ackAge = Second;
+        _clock.Advance(Second);
+
+        await impatient();
         Assert.True(_isReset);
     }
 

@@ -61,7 +61,7 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
         var old = _loops[^1];
 
         var second = ServeNextAsync();
-        while (!old.IsCompleted)
+        while (!second.IsCompleted)
         {
             _clock.Advance(TimeSpan.FromSeconds(1));
             Assert.Null((await ProbeAsync()).Error);
@@ -69,6 +69,14 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
 
         await second;
         Assert.True(_clock.GetElapsedTime(0) > TimeSpan.FromMinutes(2));
+
+        // The server sees the close in real time. A probe meanwhile could open a third connection, which nobody serves.
+        while (!old.IsCompleted)
+        {
+            _clock.Advance(TimeSpan.FromSeconds(1));
+            await Task.WhenAny(old, Task.Delay(10, _stop.Token));
+            _stop.Token.ThrowIfCancellationRequested();
+        }
     }
 
     /// <summary>Bug: a firewall for new connections deposed a leader whose established connections all worked.</summary>

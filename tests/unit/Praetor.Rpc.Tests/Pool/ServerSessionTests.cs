@@ -19,7 +19,12 @@ public sealed class ServerSessionTests : IServerLink
     {
         using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         var (near, far) = DuplexStream.Create();
-        await using var client = new ServerSession(near, reset: static () => { }, TimeProvider.System);
+        await using var client = new ServerSession(
+            near,
+            reset: static () => { },
+            static () => null,
+            TimeProvider.System
+        );
         var server = new YamuxSession(far, isClient: false, TimeProvider.System);
         var running = server.RunAsync(stop.Token);
         var admission = new CallAdmission(
