@@ -264,6 +264,7 @@ public sealed class LocalAgent
 
     private async Task RunChecksAsync(CancellationToken stopping)
     {
+        Registrar.DeleteSavedResults();
         try
         {
             await _runner.RunAsync(stopping);

@@ -26,7 +26,7 @@ internal sealed partial class SavedResults(DefinitionFiles files, string bootId,
     {
         try
         {
-            foreach (var entry in view.LiveChecks.Where(static it => it.Type is { } type && !IsTtl(type)))
+            foreach (var entry in ListComputed(view))
             {
                 files.Save(ToState(entry.Check, AgeMax) with { BootID = bootId });
             }
@@ -53,14 +53,36 @@ internal sealed partial class SavedResults(DefinitionFiles files, string bootId,
             && state.Expires > time.GetUtcNow().ToUnixTimeSeconds()
             && HealthStatus.IsValid(state.Status);
 
-        // A newer result of a probe does not replace the file, so a start after a crash must not find it again.
-        if (!isValid || !IsTtl(type))
+        if (!isValid)
         {
             files.DeleteState(check.CheckID);
         }
 
         return isValid ? check with { Status = state.Status, Output = state.Output } : check;
     }
+
+    /// <summary>
+    /// Deletes the results that <see cref="SaveAtStop"/> has saved, because a start after a crash must not find them
+    /// again. Call it when the checks begin to run, so that a start that fails earlier keeps them for the next attempt.
+    /// </summary>
+    public void DeleteAtStart(LocalView view)
+    {
+        try
+        {
+            foreach (var entry in ListComputed(view))
+            {
+                files.DeleteState(entry.Check.CheckID);
+            }
+        }
+        catch (StorageException failure)
+        {
+            // The results expire within a minute, so the agent can run without the deletion.
+            LogNotDeleted(logger, failure.Message);
+        }
+    }
+
+    private static IEnumerable<CheckEntry> ListComputed(LocalView view) =>
+        view.LiveChecks.Where(static it => it.Type is { } type && !IsTtl(type));
 
     private static bool IsTtl(CheckType type) => CheckKinds.Get(type) == CheckKind.Ttl;
 
@@ -79,4 +101,11 @@ internal sealed partial class SavedResults(DefinitionFiles files, string bootId,
         Message = "The agent could not save the results of its checks. After the next start, the checks are critical until they have run: error={Fault}"
     )]
     private static partial void LogNotSaved(ILogger logger, string fault);
+
+    [LoggerMessage(
+        EventId = 11420,
+        Level = LogLevel.Warning,
+        Message = "The agent could not delete the check results that it saved at its last stop: error={Fault}"
+    )]
+    private static partial void LogNotDeleted(ILogger logger, string fault);
 }

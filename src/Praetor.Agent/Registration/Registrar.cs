@@ -169,6 +169,9 @@ public sealed class Registrar
     /// <summary>Processes requests until the agent stops.</summary>
     internal Task RunAsync(CancellationToken stopping) => _queue.RunAsync(stopping);
 
+    /// <inheritdoc cref="SavedResults.DeleteAtStart"/>
+    internal void DeleteSavedResults() => _results?.DeleteAtStart(_local.View);
+
     /// <inheritdoc cref="SavedResults.SaveAtStop"/>
     internal void SaveResults() => _results?.SaveAtStop(_local.View);
 

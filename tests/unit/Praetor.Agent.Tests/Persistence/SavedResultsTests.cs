@@ -40,9 +40,20 @@ public sealed class SavedResultsTests
     [Fact]
     public void Result_survives_one_restart()
     {
+        // The first start fails before its checks run, for example because a port is in use.
         Assert.Equal((HealthStatus.Passing, "ok"), Start(new RegistrarWorld(_disk), Web));
+        var agent = new RegistrarWorld(_disk);
+        agent.Live(
+            static registrar =>
+            {
+                registrar.DeleteSavedResults();
+                return Task.CompletedTask;
+            },
+            Web
+        );
+        Assert.Equal((HealthStatus.Passing, "ok"), ReadResult(agent));
 
-        // The second agent has saved nothing, as after a crash.
+        // That agent has saved nothing, as after a crash.
         Assert.Equal((HealthStatus.Critical, ""), Start(new RegistrarWorld(_disk), Web));
     }
 
