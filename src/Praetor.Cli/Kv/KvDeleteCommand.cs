@@ -1,6 +1,7 @@
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.RestClient;
+using Praetor.RestClient.Kv;
 
 namespace Praetor.Cli.Kv;
 
@@ -52,6 +53,7 @@ internal sealed class KvDeleteCommand : ApiCommand
                 $"Error! Did not delete prefix {key}",
                 async client =>
                 {
+                    await RejectMisspellingAsync(client, key, cancellationToken);
                     await client.Kv.Exact.DeleteTreeAsync(key, cancellationToken);
                     return KvText.Succeed(context, $"Deleted keys with prefix: {key}");
                 }
@@ -110,6 +112,7 @@ internal sealed class KvDeleteCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
+        await RejectMisspellingAsync(client, key, cancellationToken);
         if (!_cas.Value)
         {
             await client.Kv.Exact.DeleteAsync(key, cancellationToken);
@@ -119,5 +122,26 @@ internal sealed class KvDeleteCommand : ApiCommand
         return await client.Kv.Exact.CompareAndDeleteAsync(key, _modifyIndex.Value, cancellationToken)
             ? KvText.Succeed(context, $"Deleted key: {key}")
             : Fail(context, $"Error! Did not delete key {key}: CAS failed");
+    }
+
+    /// <summary>A deletion of <c>a//b</c> must not report a success while <c>kv get a//b</c> still finds <c>a/b</c>.</summary>
+    private async Task RejectMisspellingAsync(ApiClient client, ByteString key, CancellationToken cancellationToken)
+    {
+        if (!KvApi.NeedsTransaction(key))
+        {
+            return;
+        }
+
+        var found = _recurse.Value
+            ? (await client.Kv.Exact.ListAsync(key, new(), cancellationToken)).Value is [var first, ..]
+                ? first
+                : null
+            : (await client.Kv.Exact.GetAsync(key, new(), cancellationToken)).Value;
+        if (found is not null && !found.Key.StartsWith(key.Span))
+        {
+            throw new CommandException(
+                $"Error! Nothing was deleted, because no key is spelled {key}. To delete {found.Key}, use that spelling"
+            );
+        }
     }
 }

@@ -1,6 +1,5 @@
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
-using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
 using Praetor.RestClient.Kv;
@@ -114,19 +113,13 @@ internal sealed class KvPutCommand : ApiCommand
                     await client.Kv.RequireTtlSupportAsync(cancellationToken);
                 }
 
-                // A user who writes "/a" means "a", so the client rejects that key as Consul's client does.
-                var isExact = KvApi.NeedsTransaction(entry.Key) && !entry.Key.StartsWith("/"u8);
+                // A new key such as "a//b" is a mistake in joining the name, and most clients could not read it.
+                var isExact =
+                    KvApi.NeedsTransaction(entry.Key)
+                    && !entry.Key.StartsWith("/"u8)
+                    && (await client.Kv.Exact.GetAsync(entry.Key, new(), cancellationToken)).Value?.Key == entry.Key;
                 var kv = isExact ? client.Kv.Exact : client.Kv;
-                var exit = await WriteAsync(context, kv.WithTtl(_ttl.Value), entry, cancellationToken);
-                if (isExact && exit == ExitCodes.Success)
-                {
-                    context.Error.WriteLine(
-                        $"Warning: A URL cannot name the key {GoQuote.Quote(entry.Key.Span)}, so templates and "
-                            + "most clients cannot read it."
-                    );
-                }
-
-                return exit;
+                return await WriteAsync(context, kv.WithTtl(_ttl.Value), entry, cancellationToken);
             }
         );
     }

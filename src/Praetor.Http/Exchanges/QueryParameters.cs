@@ -58,7 +58,8 @@ internal sealed class QueryParameters
     /// Whether the parameter is present, and its value is not a word for false. Use this for a flag that does harm if
     /// it is on by mistake.
     /// </summary>
-    public bool IsOn(string name) => Has(name) && Get(name) is not ("0" or "f" or "F" or "false" or "False" or "FALSE");
+    public bool IsOn(string name) =>
+        Has(name) && Get(name).ToUpperInvariant() is not ("0" or "F" or "FALSE" or "NO" or "OFF");
 
     /// <summary>The parameter's first value; empty when it isn't there.</summary>
     public string Get(string name) => Find(name) is var at && at >= 0 ? _parameters[at].Value : "";

@@ -21,12 +21,6 @@ public sealed class ExactKeyTests
     [InlineData("get", "a\r", "get", "a\r")]
     [InlineData("get -recurse", "a//", "get-tree", "a//")]
     [InlineData("export", "a//", "get-tree", "a//")]
-    [InlineData("put", "a//b", "set", "a//b")]
-    [InlineData("put -cas", "a//b", "cas", "a//b")]
-    [InlineData("delete", "a//b", "delete", "a//b")]
-    [InlineData("delete", "//a", "delete", "/a")]
-    [InlineData("delete -recurse", "a//", "delete-tree", "a//")]
-    [InlineData("delete -recurse", "x/..", "delete-tree", "x/..")]
     [InlineData("import", """[{"key":"a/../b"}]""", "set", "a/../b")]
     [InlineData("import", """[{"key":"/a"}]""", "set", "/a")]
     public async Task Key_that_a_path_cannot_name_is_sent_in_a_transaction(
@@ -49,6 +43,50 @@ public sealed class ExactKeyTests
 
         Assert.Empty(run.Agent.Surprises);
         Assert.Equal(0, run.Exit);
+    }
+
+    [Theory]
+    [InlineData("put", "a//b", "set", "a//b")]
+    [InlineData("put -cas", "a//b", "cas", "a//b")]
+    [InlineData("delete", "a//b", "delete", "a//b")]
+    [InlineData("delete", "//a", "delete", "/a")]
+    [InlineData("delete -recurse", "a//", "delete-tree", "a//")]
+    [InlineData("delete -recurse", "x/..", "delete-tree", "x/..")]
+    public async Task Existing_key_is_changed_in_a_transaction(string command, string argument, string verb, string key)
+    {
+        ApiTxnOp operation = new()
+        {
+            KV = new() { Verb = verb, Key = key },
+        };
+        var sent = Encoding.UTF8.GetString(GoJson.EncodeList([operation], GoJson.Compact));
+
+        var run = await CliRun.RunAsync(
+            ["kv", .. command.Split(' '), argument],
+            [new("PUT /v1/txn", HttpStatusCode.OK, Found(key)), new("PUT /v1/txn", HttpStatusCode.OK, Tree, sent)]
+        );
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Equal(0, run.Exit);
+    }
+
+    /// <summary>Bug: the commands reported a success, while every reader still got the old value of <c>a/b</c>.</summary>
+    [Theory]
+    [InlineData("delete", "", "use that spelling")]
+    [InlineData("delete -recurse", "?recurse=", "use that spelling")]
+    [InlineData("put", "", "the clean path")]
+    public async Task Misspelling_of_an_existing_key_is_an_error(string command, string query, string printed)
+    {
+        var run = await CliRun.RunAsync(
+            ["kv", .. command.Split(' '), "a//b"],
+            [
+                new("PUT /v1/txn", HttpStatusCode.Conflict, """{"Errors":[{"What":"key doesn't exist"}]}"""),
+                new("GET /v1/kv/a//b" + query, HttpStatusCode.OK, """[{"Key":"a/b","Value":"eA=="}]"""),
+                new("PUT /v1/kv/a//b", HttpStatusCode.BadRequest, "Use the clean path"),
+            ]
+        );
+
+        Assert.Equal(1, run.Exit);
+        Assert.Contains(printed, run.Error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -101,10 +139,15 @@ public sealed class ExactKeyTests
     {
         var run = await CliRun.RunAsync(
             ["kv", "put", "-cas", "-modify-index=4", "a//b"],
-            [new("PUT /v1/txn", HttpStatusCode.Conflict, $$"""{"Errors":[{"What":"{{what}}"}]}""")]
+            [
+                new("PUT /v1/txn", HttpStatusCode.OK, Found("a//b")),
+                new("PUT /v1/txn", HttpStatusCode.Conflict, $$"""{"Errors":[{"What":"{{what}}"}]}"""),
+            ]
         );
 
         Assert.Equal(1, run.Exit);
         Assert.Contains(printed, run.Error, StringComparison.Ordinal);
     }
+
+    private static string Found(string key) => $$$"""{"Results":[{"KV":{"Key":"{{{key}}}"}}]}""";
 }

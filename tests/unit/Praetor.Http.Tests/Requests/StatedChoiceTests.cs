@@ -18,6 +18,7 @@ public sealed class StatedChoiceTests
     [InlineData("recurse=false", false)]
     [InlineData("recurse=False", false)]
     [InlineData("recurse=0", false)]
+    [InlineData("recurse=no", false)]
     public async Task Deletion_is_recursive_unless_the_flag_is_false(string query, bool isRecursive)
     {
         await using var agent = await StartAsync();
