@@ -56,7 +56,7 @@ internal sealed class ChoiceRules(bool enforcesAcls)
         var target = FindTarget(own.Cluster, isOwnAlive, allowed);
         return settled switch
         {
-            Away away => StepAway(away with { Own = own, SurveyedAt = now }, survey, target, isOwnAlive),
+            Away away => StepAway(away with { Own = own, SurveyedAt = now }, survey, target),
             _ when survey.Others.Count == 0 => new Home(own),
             Leaderless { Since: var since } when now - since >= LeaderlessMax && target is not null => Visit(
                 own,
@@ -90,7 +90,7 @@ internal sealed class ChoiceRules(bool enforcesAcls)
         return (isOwnAlive || copies.Count > 0 ? copies : allowed) is [var only] ? only.Cluster : null;
     }
 
-    private static ChoiceState StepAway(Away away, PoolSurvey survey, UsedCluster? target, bool isOwnAlive)
+    private static ChoiceState StepAway(Away away, PoolSurvey survey, UsedCluster? target)
     {
         var (own, now) = (away.Own, away.SurveyedAt);
         var current = survey.Others.FirstOrDefault(it => it.HasLeader && it.Cluster.Id == away.Other.Id)?.Cluster;
@@ -104,8 +104,8 @@ internal sealed class ChoiceRules(bool enforcesAcls)
             return Visit(own, target, now);
         }
 
-        // Rules 3 and 4 hold for the whole visit.
-        if ((isOwnAlive && !isCopy) || (own.Cluster.HasAcls && !other.HasAcls))
+        // Rule 4 holds for the whole visit. Rule 3 does not, or one old server could take all agents from a rebuilt cluster.
+        if (own.Cluster.HasAcls && !other.HasAcls)
         {
             return new Leaderless(own, now);
         }

@@ -7,9 +7,6 @@ public sealed record ChoiceSettings
 {
     public bool EnforcesAcls { get; init; }
 
-    /// <summary>Whether the agent's datacenter is not the primary datacenter.</summary>
-    public bool IsSecondary { get; init; }
-
     /// <summary>Returns the addresses that the agent was told to join.</summary>
     public Func<CancellationToken, Task<IReadOnlyList<IPAddress>>> ResolveJoinAddresses { get; init; } =
         static _ => Task.FromResult<IReadOnlyList<IPAddress>>([]);

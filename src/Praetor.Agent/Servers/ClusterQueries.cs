@@ -133,7 +133,7 @@ internal sealed class ClusterQueries(IRemoteServers remote, ChoiceSettings setti
         var roots = await CallAsync(server, CAMethods.Roots, CreateRequest(server), stopping);
         var cluster = new UsedCluster(known.Id ?? report.Id, [.. peers.Union([server.Id])])
         {
-            Origin = ClusterOrigin.Read(roots, settings.IsSecondary) ?? known.Origin,
+            Origin = ClusterOrigin.Read(roots) ?? known.Origin,
         };
         cluster = cluster with
         {

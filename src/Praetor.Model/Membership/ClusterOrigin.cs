@@ -5,30 +5,35 @@ namespace Praetor.Model.Membership;
 
 /// <summary>
 /// Recognizes a Raft cluster that was restored from a snapshot of another one. The two clusters have different Raft
-/// cluster IDs, but the same trust domain. Pure.
+/// cluster IDs, but the same trust domain and a common signing key. Pure.
 /// </summary>
+/// <remarks>
+/// The trust domain alone proves nothing. An empty server gets it too, from the primary datacenter or from the setting
+/// <c>cluster_id</c>, but creates a key of its own.
+/// </remarks>
 public static class ClusterOrigin
 {
-    /// <summary>Returns the origin, an empty string for a cluster without a CA, or null if the call has failed.</summary>
+    /// <summary>
+    /// Returns the trust domain and the IDs of the signing keys, separated by spaces. Returns an empty string for a
+    /// cluster without a CA, and null if the call has failed.
+    /// </summary>
     /// <param name="result">A server's response to <see cref="CAMethods.Roots"/>.</param>
-    /// <param name="isSecondary">Whether the server's datacenter is not the primary datacenter.</param>
-    public static string? Read(RpcResult<IndexedCARoots> result, bool isSecondary)
+    public static string? Read(RpcResult<IndexedCARoots> result)
     {
-        if (!result.TryGet(out var roots, out var error))
+        if (!result.TryGet(out var reply, out var error))
         {
             return error.Code is RpcErrorCode.NotReady or RpcErrorCode.FeatureDisabled ? "" : null;
         }
 
-        if (roots.Roots?.FirstOrDefault(it => it.ID == roots.ActiveRootID) is not { } active)
-        {
-            return "";
-        }
-
-        // Even an empty server of a secondary datacenter gets the trust domain from the primary datacenter. Only a
-        // snapshot also gives it the key of the datacenter's intermediate certificate.
-        return isSecondary ? $"{roots.TrustDomain} {active.SigningKeyID}" : roots.TrustDomain;
+        return reply.Roots is { Count: > 0 } roots
+            ? string.Join(' ', roots.Select(static it => it.SigningKeyID).Prepend(reply.TrustDomain))
+            : "";
     }
 
     /// <summary>Whether one cluster is known to be a copy of the other.</summary>
-    public static bool AreSame(string? one, string? other) => one is { Length: > 0 } && one == other;
+    public static bool AreSame(string? one, string? other) =>
+        one?.Split(' ') is [var domain, .. var keys]
+        && other?.Split(' ') is [var otherDomain, .. var otherKeys]
+        && domain == otherDomain
+        && keys.Intersect(otherKeys).Any();
 }

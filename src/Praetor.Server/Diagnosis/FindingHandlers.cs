@@ -75,7 +75,7 @@ internal sealed class FindingHandlers(
         var notSigned = isOperator ? isOfCA[true].ToList() : [];
         List<Finding> findings =
         [
-            .. isOperator && lostDisk.Finding is { } lost ? [lost] : Array.Empty<Finding>(),
+            .. isOperator && lostDisk.IsLost ? [lostDisk.Finding] : Array.Empty<Finding>(),
             .. isOperator ? Worst(OtherClusters.Find(servers)) : [],
             .. CatalogFindings.Examine(catalog, service => starting.Value.Contains(service)),
             .. Worst(RouteFindings.List(ListRoutes(view).Where(it => permissions.CanRead(it)))),

@@ -35,24 +35,24 @@ internal sealed partial class LostDisk(ServerCore core, string raftDirectory)
     // The address of the other cluster's leader, or null.
     private volatile string? _leader;
 
-    /// <summary>The error for every write, or null if this server may accept writes.</summary>
-    public RpcError? Rejection =>
-        Finding is { } it ? new(RpcErrorCode.Unavailable, $"{it.Problem}. {it.Remedy}") : null;
+    public bool IsLost => _leader is not null;
 
-    public Finding? Finding =>
-        _leader is { } leader
-            ? new()
-            {
-                Severity = HealthStatus.Critical,
-                Kind = FindingKinds.TwoClusters,
-                Problem =
-                    $"Server {core.Settings.NodeName} rejects writes, because it has started a new cluster with an "
-                    + $"empty disk, although it is a Raft peer of the cluster of {leader}",
-                Remedy =
-                    "Stop this server, mount its volume or move its data directory away, and start it again. "
-                    + "Follow \"A server has started a cluster with an empty disk\" in docs/howto/recover-a-cluster.md",
-            }
-            : null;
+    /// <summary>The error for writes, restores and consistent reads while <see cref="IsLost"/> is true.</summary>
+    public RpcError Rejection => new(RpcErrorCode.Unavailable, $"{Finding.Problem}. {Finding.Remedy}");
+
+    /// <summary>What <c>praetor status</c> reports while <see cref="IsLost"/> is true.</summary>
+    public Finding Finding =>
+        new()
+        {
+            Severity = HealthStatus.Critical,
+            Kind = FindingKinds.TwoClusters,
+            Problem =
+                $"Server {core.Settings.NodeName} rejects writes, because it has started a new cluster with an "
+                + $"empty disk, although it is a Raft peer of the cluster of {_leader}",
+            Remedy =
+                "Stop this server, mount its volume or move its data directory away, and start it again. "
+                + "Follow \"A server has started a cluster with an empty disk\" in docs/howto/recover-a-cluster.md",
+        };
 
     /// <summary>Reads the verdict from before a restart. Call it before the server accepts requests.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
@@ -60,15 +60,15 @@ internal sealed partial class LostDisk(ServerCore core, string raftDirectory)
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        if (_leader is null && core.Seams.ResolveJoinAddresses is { } resolve)
+        if (!IsLost && core.Seams.ResolveJoinAddresses is { } resolve)
         {
             _leader = await WaitForOwnLeaderAsync(resolve, stopping);
             await SaveAsync(stopping);
         }
 
-        if (Rejection is { } rejection)
+        if (IsLost)
         {
-            LogLost(_logger, rejection.Text);
+            LogLost(_logger, Rejection.Text);
         }
     }
 
@@ -111,9 +111,8 @@ internal sealed partial class LostDisk(ServerCore core, string raftDirectory)
             core.Time,
             stopping
         );
-        var isSecondary = core.Settings.IsOtherDatacenter(core.Settings.PrimaryDatacenter);
-        var own = ClusterOrigin.Read(core.Store.View().CARoots(null), isSecondary);
-        return ClusterOrigin.Read(roots, isSecondary) is { } other ? ClusterOrigin.AreSame(own, other) : null;
+        var own = ClusterOrigin.Read(core.Store.View().CARoots(null));
+        return ClusterOrigin.Read(roots) is { } other ? ClusterOrigin.AreSame(own, other) : null;
     }
 
     private async Task SaveAsync(CancellationToken stopping)

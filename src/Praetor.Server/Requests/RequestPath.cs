@@ -55,9 +55,9 @@ internal sealed class RequestPath(
             return forwarding.ToDatacenterAsync(datacenter, method, request, cancellationToken);
         }
 
-        if (!method.IsRead && lostDisk.Rejection is { } rejection)
+        if (lostDisk.IsLost && (!method.IsRead || request is QueryOptions { RequireConsistent: true }))
         {
-            return ValueTask.FromResult<RpcResult<TReply>>(rejection);
+            return ValueTask.FromResult<RpcResult<TReply>>(lostDisk.Rejection);
         }
 
         // Most requests complete synchronously, and need no async state machine.

@@ -32,6 +32,7 @@ internal sealed class SnapshotHandlers(
     JournalNotes notes,
     State.StateStore store,
     StateQuota quota,
+    RaftPeers.LostDisk lostDisk,
     VersionChanges versions,
     BackupIdentity identity,
     ServerSettings settings,
@@ -112,6 +113,11 @@ internal sealed class SnapshotHandlers(
         if (!await IsForThisServerAsync(request, cancellationToken))
         {
             return await others.RestoreAsync(PrepareForwarding(request), archive, cancellationToken);
+        }
+
+        if (lostDisk.IsLost)
+        {
+            return lostDisk.Rejection;
         }
 
         if (!(await AuthorizeAsync(request, cancellationToken)).TryGet(out var permissions, out var rejection))

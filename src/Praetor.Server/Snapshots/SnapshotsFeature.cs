@@ -31,6 +31,7 @@ internal static class SnapshotsFeature
             journal,
             core.Store,
             core.Quota,
+            core.LostDisk,
             versions,
             new Backups.BackupIdentity(core.Store, core.Settings, core.Seams),
             core.Settings,

@@ -161,12 +161,7 @@ internal sealed class ClientRole : IAgentRole
     }
 
     private static ChoiceSettings BuildChoiceSettings(AgentConfig config, JoinTargets joinTargets) =>
-        new()
-        {
-            EnforcesAcls = config.Acl.Enabled,
-            IsSecondary = config.Node.PrimaryDatacenter != config.Node.Datacenter,
-            ResolveJoinAddresses = joinTargets.ResolveAsync,
-        };
+        new() { EnforcesAcls = config.Acl.Enabled, ResolveJoinAddresses = joinTargets.ResolveAsync };
 
     private RemoteSnapshots CreateSnapshots() =>
         new(

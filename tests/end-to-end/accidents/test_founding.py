@@ -77,6 +77,8 @@ def test_bootstrap_server_boots_first_without_its_volume(lab, assert_recovery, i
         server.start()
 
     wait_until(lambda: "empty disk" in first.put("/v1/kv/new").text, "the empty server rejects writes")
+    assert "empty disk" in first.put("/v1/snapshot", others[0].save_snapshot()).text, "it rejects a restore"
+    assert "empty disk" in first.get("/v1/kv/app/old/0?consistent").text, "it rejects a consistent read"
     assert "empty disk" in first.run_cli("status").out, "status names the cause"
     wait_until(lambda: client.read("/v1/kv/app/old/0"), "the client agent uses the cluster with the data")
     first.restart()

@@ -38,8 +38,8 @@ public sealed class ChoiceRulesTests
     [InlineData(true, true, true)]
     public void Rules_hold_for_all_sequences_of_events(bool hasAclsA, bool hasAclsB, bool enforcesAcls)
     {
-        var a = new Cluster(1, "a", Voters: 3, hasAclsA, ClusterCondition.HasLeader);
-        var b = new Cluster(2, "b", Voters: 1, hasAclsB, ClusterCondition.Gone);
+        var a = new Cluster(1, "a key", Voters: 3, hasAclsA, ClusterCondition.HasLeader);
+        var b = new Cluster(2, "b key", Voters: 1, hasAclsB, ClusterCondition.Gone);
         var running = b with { Condition = ClusterCondition.HasLeader };
         World[] beginnings =
         [
@@ -80,7 +80,8 @@ public sealed class ChoiceRulesTests
         public bool HasLeader => Condition == ClusterCondition.HasLeader;
 
         /// <summary>One server bootstraps a new, empty cluster.</summary>
-        public Cluster Wipe() => new(Number + 2, $"empty-{Number + 2}", Voters: 1, HasAcls, ClusterCondition.HasLeader);
+        public Cluster Wipe() =>
+            new(Number + 2, $"empty-{Number + 2} key", Voters: 1, HasAcls, ClusterCondition.HasLeader);
 
         public SeenCluster Report() =>
             new(
@@ -141,7 +142,7 @@ public sealed class ChoiceRulesTests
             var allowed = Visible.Where(it => it.HasLeader && (it.HasAcls || !NeedsAcls)).ToList();
             if (LiveOwn is not null && MayReturn)
             {
-                allowed.RemoveAll(it => it.Id != Own?.Id && it.Origin != Own?.Origin);
+                allowed.RemoveAll(it => it.Id != Own?.Id && it.Origin != Own?.Origin && it.Id != State.Used?.Id);
             }
 
             var mustChoose = allowed.Count == 1 || Own is null || allowed.Exists(it => it.Id == Own.Id);
@@ -215,7 +216,7 @@ public sealed class ChoiceRulesTests
 
             Check(isHome || !own.HasLeader || !MayReturn, "rule 1");
             Check(isHome || !hasMoved || (target is not null && (Now - OwnLeaderAt >= 30 || !MayReturn)), "rule 2");
-            Check(isHome || isCopy || LiveOwn is null || !MayReturn, "rule 3");
+            Check(isHome || !hasMoved || isCopy || LiveOwn is null || !MayReturn, "rule 3");
             var replaces =
                 !isHome && target is not null && ((isCopy && !Rivals.Contains(used?.Id)) || SecondsAway >= 3600);
             Check(isAdopted == replaces && (!isAdopted || isCopy || Now - OwnAliveAt >= 3600), "rule 5");

@@ -128,17 +128,19 @@ public sealed class ClusterChoiceTests : IRemoteServers
             await AssertUsesAsync([isCopy ? 2 : 1]);
         });
 
+    /// <summary>Bug: with the setting cluster_id, an empty server counted as a copy, and kept the agent for good.</summary>
     [Theory]
-    [InlineData(false, 2)]
-    [InlineData(true, 1)]
-    public void Shared_trust_domain_makes_no_copy_in_a_secondary_datacenter(bool isSecondary, int expected) =>
+    [InlineData("new", 1)]
+    [InlineData("current", 2)]
+    [InlineData("rotated", 2)]
+    public void Copy_needs_a_common_signing_key_beside_the_trust_domain(string key, int expected) =>
         Run(async () =>
         {
-            _settings = new() { IsSecondary = isSecondary };
             var own = await StartServerAsync(1, Own, 1);
             await AssertUsesAsync([1]);
             own.Peers = [];
-            (await StartServerAsync(2, Other, 2)).TrustDomain = own.TrustDomain;
+            var other = await StartServerAsync(2, Other, 2);
+            (other.TrustDomain, other.Keys) = (own.TrustDomain, [key]);
             await AssertUsesAsync([expected]);
         });
 
@@ -403,8 +405,7 @@ public sealed class ClusterChoiceTests : IRemoteServers
             "ConnectCA.Roots" => new IndexedCARoots
             {
                 TrustDomain = called.TrustDomain,
-                ActiveRootID = "root",
-                Roots = [new() { ID = "root", SigningKeyID = called.Announced.Id }],
+                Roots = [.. called.Keys.Select(static it => new CARoot { SigningKeyID = it })],
             },
             _ => peers,
         };
@@ -514,6 +515,8 @@ public sealed class ClusterChoiceTests : IRemoteServers
         public int[] Peers { get; set; } = [];
 
         public required string TrustDomain { get; set; }
+
+        public string[] Keys { get; set; } = ["rotated", "current"];
 
         public bool IsSilent { get; set; }
 
