@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Flags;
 using Praetor.RestClient;
 using Praetor.RestClient.Kv;
