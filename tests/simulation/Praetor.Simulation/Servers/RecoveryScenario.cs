@@ -1,6 +1,7 @@
 using Praetor.Consensus;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Kv;
+using Praetor.Model.Mesh;
 using Praetor.TestKit.Consensus;
 
 namespace Praetor.Simulation.Servers;
@@ -42,7 +43,8 @@ public sealed class RecoveryScenario
     /// <exception cref="SimulationException">A property is broken.</exception>
     public static SimulationReport Run(int seed)
     {
-        var world = new ServerWorld(seed);
+        // The client agent recognizes the recovered cluster as a copy by the keys of its CA.
+        var world = new ServerWorld(seed) { Configure = static it => it with { CA = MeshClient.BuiltIn(256) } };
         var scenario = new RecoveryScenario(world, seed);
         world.Run(scenario.RunAsync);
         return new SimulationReport(world.Time.Steps, scenario._acknowledged.Count, Elections: 0, Reads: 0);
@@ -96,6 +98,10 @@ public sealed class RecoveryScenario
     /// <summary>The snapshots also keep a restarted server from finding the ID in its log.</summary>
     private async Task<byte[]> BackUpAsync(SimulatedAgent client)
     {
+        await _world.UntilAsync(
+            "the old cluster has a CA",
+            async () => await _old[0].TryAsync(CAMethods.Roots, new()) is { Error: null }
+        );
         await JoinAsync(client, _old);
         await WriteAsync(client, "backup");
         var states = new StateComparer(_world);
