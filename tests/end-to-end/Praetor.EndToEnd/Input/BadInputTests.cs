@@ -115,6 +115,10 @@ public sealed partial class BadInputTests
     private static IEnumerable<Fault> ListFaults(string method, string target) =>
         (method, target) switch
         {
+            // The agent does not forward a request for peerings, so it rejects another datacenter itself.
+            ("GET", _) when target.StartsWith("/v1/peering", StringComparison.Ordinal) => Fault.OfParameters.Select(
+                static fault => fault.Name == "dc=nowhere" ? fault with { Status = 400 } : fault
+            ),
             ("GET", _) => Fault.OfParameters,
             // A snapshot may have any length: one that is announced and not sent is a body that stops arriving.
             ("PUT", "/v1/snapshot") => Fault.OfBodies.Where(static fault => fault != Fault.Terabyte),
