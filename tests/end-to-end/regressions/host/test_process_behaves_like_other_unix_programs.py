@@ -13,6 +13,8 @@ from harness.files import get_binary, make_directory, write_file
 from harness.processes import build_environment
 from harness.waiting import wait_until
 
+NATIVE = pytest.mark.full(reason="the runtime of the ordinary build does not start with a closed standard stream")
+
 
 def start(agent, arguments, output):
     env = build_environment({"CONSUL_HTTP_ADDR": f"{agent.address}:8500"})
@@ -61,7 +63,9 @@ def test_init_is_undone_if_the_token_cannot_be_printed():
     assert subprocess.run([get_binary(), *arguments]).returncode == 0, "the next init succeeds"
 
 
-@pytest.mark.parametrize("redirection", ["<&- >&- 2>&-", ">/dev/full 2>&1", ">&{pipe} 2>&1"])
+@pytest.mark.parametrize(
+    "redirection", [pytest.param("<&- >&- 2>&-", marks=NATIVE), ">/dev/full 2>&1", ">&{pipe} 2>&1"]
+)
 def test_failed_output_does_not_stop_an_agent(redirection):
     pipe = open_broken_pipe()
     launcher = ["bash", "-c", 'exec "$@" ' + redirection.format(pipe=pipe), "bash"]
@@ -72,6 +76,7 @@ def test_failed_output_does_not_stop_an_agent(redirection):
     assert agent.popen.wait() == 0, "the agent serves until it leaves"
 
 
+@NATIVE
 def test_closed_streams_are_like_dev_null():
     result = subprocess.run(["sh", "-c", '"$0" version <&- >&-', get_binary()], capture_output=True)
     assert (result.returncode, result.stderr) == (0, b""), "the command succeeds"

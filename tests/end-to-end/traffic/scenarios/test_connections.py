@@ -91,7 +91,7 @@ def test_connections_http2_requests(mesh):
     assert (
         port.get_http2("/chunks", {"transfer-encoding": "chunked"}).status,
         api.backend.find_requests("/chunks"),
-    ) == (400, []), "the proxy rejects Transfer-Encoding in HTTP/2"
+    ) == (0, []), "Transfer-Encoding is a protocol error in HTTP/2, which gets no response"
 
     def upgrade(request):
         request.sock.sendall(
