@@ -49,10 +49,10 @@ class Recording:
 
 
 def includes(actual, recorded):
-    """A later version may add fields to an object, and the running agents add events to the journal."""
+    """A later version may add fields to an object and items to a list, such as new events in the journal."""
     if isinstance(recorded, dict):
         return isinstance(actual, dict) and all(includes(actual.get(key), it) for key, it in recorded.items())
-    if isinstance(recorded, list) and recorded:
+    if isinstance(recorded, list):
         return isinstance(actual, list) and all(any(includes(it, wanted) for it in actual) for wanted in recorded)
     return actual == recorded
 

@@ -38,13 +38,18 @@ def list_keys(agent):
 def test_old_servers_return_after_a_rebuild():
     old = start_cluster()
     assert len({read_cluster_id(it) for it in old}) == 1, "the servers agree on the ID"
+    wait_until(lambda: old[0].try_get("/v1/connect/ca/roots"), "the old cluster has a CA")
+    backup = old[0].get("/v1/snapshot").require_ok().body
     client = start_client(5)
+    saved = Path(client.data_dir, "raft-cluster")
+    wait_until(lambda: saved.exists() and ".consul" in saved.read_text(), "the client agent knows the trust domain")
     wait_until(lambda: try_write(client, "old"), "the client agent writes to the old cluster")
     for server in old:
         server.kill()
     wait_until(lambda: list(read_members(client).values()).count(1) == 1, "the client agent notices the loss")
 
     new = start_server(0, expect=1, join=5, wait=True)
+    new.put("/v1/snapshot", backup).require_ok()
     wait_until(lambda: try_write(client, "new"), "the client agent moves to the rebuilt cluster")
     for server in old[1:]:
         server.start(wait=False)
