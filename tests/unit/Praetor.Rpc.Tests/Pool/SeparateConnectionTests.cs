@@ -70,7 +70,7 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
         await second;
         Assert.True(_clock.GetElapsedTime(0) > TimeSpan.FromMinutes(2));
 
-        // The server sees the close in real time. A probe meanwhile could open a third connection, which nobody serves.
+        // The server sees the close in real time. A probe meanwhile could open a third connection, which has no server.
         while (!old.IsCompleted)
         {
             _clock.Advance(TimeSpan.FromSeconds(1));
