@@ -436,9 +436,11 @@ pytest() {
 
 # xunit PROJECT [FILTER...]: a skipped test counts as failed, since a missing program is no reason to pass. So does a filter that finds no test.
 xunit() {
-  local out status=0 total errors failures skipped bad
+  local out status=0 total errors failures skipped bad limit=()
   out=$(mktemp -p "$run")
-  "${network[@]}" dotnet "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" -noColor -noLogo "${@:2}" >"$out" 2>&1 || status=$?
+  # A test that hangs is named in the output and fails, instead of blocking the whole run. macOS has no `timeout`.
+  if ! is_full && command -v timeout >/dev/null; then limit=(timeout --foreground 20m); fi
+  "${limit[@]}" "${network[@]}" dotnet "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" -noColor -noLogo -longRunning 300 "${@:2}" >"$out" 2>&1 || status=$?
   grep -avE '^ *(Starting|Finished|Discovering|Discovered):|^=== TEST' "$out" | tail -n 200 || true
   grep -aF -A 30 "[FAIL]" "$out" | head -n 100 >>"$run/failures" || true
   print_repeat_commands "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" <"$out" >>"$run/failures"

@@ -60,6 +60,9 @@ public sealed partial class ServerConnections(
     // This is Consul's default wait time for a blocking query.
     private static readonly TimeSpan WaitDefault = TimeSpan.FromMinutes(5);
 
+    // Cancels the first pings of new connections. It has no timer, so it needs no disposal.
+    private readonly CancellationTokenSource _closing = new();
+
     // Guards the fields below.
     private readonly Lock _gate = new();
     private readonly Dictionary<(string Datacenter, string Address, int Number), Entry> _servers = [];
@@ -121,7 +124,7 @@ public sealed partial class ServerConnections(
         }
     }
 
-    /// <summary>Closes all connections. Calls in progress fail.</summary>
+    /// <summary>Closes all connections without waiting for a silent server. Calls in progress fail.</summary>
     public async ValueTask DisposeAsync()
     {
         Entry[] entries;
@@ -133,6 +136,7 @@ public sealed partial class ServerConnections(
             _replaced.Clear();
         }
 
+        _closing.Cancel();
         foreach (var entry in entries)
         {
             await CloseAsync(entry);
@@ -358,9 +362,10 @@ public sealed partial class ServerConnections(
     {
         var session = await ConnectAsync(server);
         using var slow = new CancellationTokenSource(PingTimeout, time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(slow.Token, _closing.Token);
         try
         {
-            await session.CallAsync(StatusMethods.Ping, EmptyRequest.Empty, slow.Token);
+            await session.CallAsync(StatusMethods.Ping, EmptyRequest.Empty, ended.Token);
             return session;
         }
         catch (Exception failure) when (failure is IOException or WireFormatException or OperationCanceledException)

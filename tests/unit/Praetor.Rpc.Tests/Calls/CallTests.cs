@@ -26,7 +26,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 {
     private const int BudgetBytes = 256 << 20;
 
-    private readonly CancellationTokenSource _stop = new();
+    private readonly CancellationTokenSource _stop = new(TimeSpan.FromMinutes(3));
     private readonly FairQueue _queue;
     private readonly TimerClock _clock = new();
     private readonly Stream _connection;
@@ -105,9 +105,10 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         var waiting = _client
             .CallAsync(KvMethods.Get, new KeyRequest { Key = "a", MinQueryIndex = 1 }, CancellationToken.None)
             .AsTask();
+        await _waiting.Task.WaitAsync(_stop.Token);
         await _connection.DisposeAsync();
 
-        await _cancelled.Task;
+        await _cancelled.Task.WaitAsync(_stop.Token);
         await Assert.ThrowsAnyAsync<Exception>(() => waiting);
     }
 
@@ -494,7 +495,9 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         _traced.Add(Spans.Current is not null);
         if (requested.MinQueryIndex > 0)
         {
-            using var registration = cancellationToken.Register(_cancelled.SetResult);
+            // This registration is not disposed. The delay's callback runs first, and its continuation on another thread
+            // could remove the registration before it has run.
+            cancellationToken.Register(_cancelled.SetResult);
             _waiting.SetResult();
             await Task.Delay(Timeout.Infinite, cancellationToken);
         }

@@ -60,15 +60,11 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
         await first;
         var old = _loops[^1];
 
-        var second = ServeNextAsync();
-        while (!second.IsCompleted)
-        {
-            _clock.Advance(TimeSpan.FromSeconds(1));
-            Assert.Null((await ProbeAsync()).Error);
-        }
-
-        await second;
-        Assert.True(_clock.GetElapsedTime(0) > TimeSpan.FromMinutes(2));
+        // The clock then stands still while the new connection opens, so that no timeout competes with the real sockets.
+        await ProbeUntilAsync(TimeSpan.FromSeconds(120));
+        Assert.False(_listener.Pending());
+        await ProbeUntilAsync(TimeSpan.FromSeconds(130));
+        await ServeNextAsync();
 
         // The server sees the close in real time. A probe meanwhile could open a third connection, which has no server.
         while (!old.IsCompleted)
@@ -77,6 +73,18 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
             await Task.WhenAny(old, Task.Delay(10, _stop.Token));
             _stop.Token.ThrowIfCancellationRequested();
         }
+    }
+
+    /// <summary>Bug: closing waited for the timeout of the ping, which is forever on a clock that stands still.</summary>
+    [Fact]
+    public async Task Closing_does_not_wait_for_the_first_ping_of_a_connection()
+    {
+        var acquire = WriteAsync(KvOp.Lock);
+        using var silent = await _listener.AcceptSocketAsync(_stop.Token);
+
+        await _connections.DisposeAsync().AsTask().WaitAsync(_stop.Token);
+
+        await Assert.ThrowsAsync<ObjectDisposedException>(() => acquire);
     }
 
     /// <summary>Bug: a firewall for new connections deposed a leader whose established connections all worked.</summary>
@@ -175,6 +183,15 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
 
     private Task<RpcResult<ProbeReply>> ProbeAsync() =>
         _connections.CallAsync(_server, StatusMethods.Probe, ProbeRequest.Padded, _stop.Token).AsTask();
+
+    private async Task ProbeUntilAsync(TimeSpan end)
+    {
+        while (_clock.GetElapsedTime(0) < end)
+        {
+            _clock.Advance(TimeSpan.FromSeconds(1));
+            Assert.Null((await ProbeAsync()).Error);
+        }
+    }
 
     private Task<RpcResult<bool>> WriteAsync(string operation) =>
         _connections.CallAsync(_server, KvMethods.Apply, new KvsRequest { Op = operation }, _stop.Token).AsTask();
