@@ -33,6 +33,15 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             return invalid;
         }
 
+        // This is not in ServiceRules, because a service that the agent has saved with such a mode must still load.
+        if (
+            (ProxyModes.Validate(definition.Proxy) ?? ProxyModes.Validate(definition.Connect?.SidecarService?.Proxy)) is
+            { } mode
+        )
+        {
+            return RegistrationFault.Invalid($"Invalid Proxy: {mode}");
+        }
+
         var hasProbe =
             HasProbe(definition)
             || (definition.Connect?.SidecarService is { } sidecar && HasProbe(Completed(definition, sidecar)));

@@ -3,6 +3,7 @@ using Praetor.Configuration.Keys;
 using Praetor.Configuration.Schema;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
 using Praetor.Model.Services;
 
 namespace Praetor.Configuration.Definitions;
@@ -95,7 +96,14 @@ internal static class DefinitionBuild
 
     /// <summary>Warns about unknown values. They are not errors, because Consul accepts them in a file.</summary>
     public static IEnumerable<string> Warnings(AgentConfig config) =>
-        WarnAboutStatuses(config).Concat(WarnAboutKinds(config));
+        WarnAboutStatuses(config).Concat(WarnAboutKinds(config)).Concat(WarnAboutModes(config));
+
+    private static IEnumerable<string> WarnAboutModes(AgentConfig config) =>
+        from it in ListServices(config.Raw)
+        where it.Service.Has(ServiceDefinitionKeys.Proxy)
+        let fault = ProxyModes.ValidateMode(it.Service.Get(ServiceDefinitionKeys.Proxy).Get(ProxyKeys.Mode))
+        where fault is not null
+        select $"proxy.mode of service {it.Name} counts as direct: {fault}";
 
     private static IEnumerable<string> WarnAboutKinds(AgentConfig config) =>
         from service in config.Raw.Get(DefinitionKeys.Services)

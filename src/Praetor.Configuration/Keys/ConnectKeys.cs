@@ -41,6 +41,24 @@ internal static class ConnectKeys
         .ServerOnly()
         .HasEffect();
 
+    public static readonly ConfigKey<string> VirtualIPRangeV4 = Keys.Text(
+        "connect.virtual_ip_cidr_v4",
+        "",
+        "Ignored. Virtual IPv4 addresses are always in 240.0.0.0/4."
+    );
+
+    public static readonly ConfigKey<string> VirtualIPRangeV6 = Keys.Text(
+        "connect.virtual_ip_cidr_v6",
+        "",
+        "Ignored. Virtual IPv6 addresses are always in 2000::ffff:0:0/100."
+    );
+
+    public static readonly ConfigKey<string> FederationStateSyncInterval = Keys.Text(
+        "federation_state_anti_entropy_sync_interval",
+        "",
+        "Ignored. You cannot configure how often a datacenter publishes its mesh gateways."
+    );
+
     public static readonly ConfigKey<GoDuration> TestCaLeafRootChangeSpread = Keys.Duration(
             "connect.test_ca_leaf_root_change_spread",
             "0s",

@@ -36,6 +36,13 @@ public sealed partial record AclAuthMethod : IRaftIndexed
     public string TokenLocality { get; init; } = "";
 
     /// <summary>
+    /// Ignored. The leader logs a warning and does not store this field, because Praetor's ACL tokens have no names.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public string TokenNameFormat { get; init; } = "";
+
+    /// <summary>
     /// The settings of the auth method. The keys depend on <c>Type</c>. For example, a <c>jwt</c> auth method has
     /// <c>JWKSURL</c>, <c>BoundIssuer</c>, <c>BoundAudiences</c> and <c>ClaimMappings</c>.
     /// </summary>

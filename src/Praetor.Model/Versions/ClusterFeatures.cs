@@ -70,6 +70,8 @@ public static class ClusterFeatures
         Since<AclBindingRule>(Consul1192, "the bind type templated-policy", it => it.BindType == "templated-policy"),
         Since<AclBindingRule>(Consul1192, "BindVars", it => it.BindVars is not null),
         Since<AclAuthMethod>(V1, "the type oidc", it => it.Type == "oidc"),
+        // Praetor's leader drops this field, and a Consul leader would not warn about it.
+        Since<AclAuthMethod>(V1, "TokenNameFormat", it => it.TokenNameFormat != ""),
         // Config entries and intentions.
         Kind(Consul1192, ConfigEntryKinds.FileSystemCertificate),
         Kind(V1, ConfigEntryKinds.SamenessGroup),

@@ -15,7 +15,7 @@ internal sealed class AclLogin(Proposals proposals, StateStore store, ServerSett
         var logger = seams.Loggers.CreateLogger<AclLogin>();
         var validators = new Validators(new LoginSeams(seams.Web, seams.Time, seams.Ids, logger));
         var local = new LoginMethodTable(table, settings);
-        new AuthMethodHandlers(proposals, queries, store, validators, settings).AddTo(local);
+        new AuthMethodHandlers(proposals, queries, store, validators, settings, logger).AddTo(local);
         new BindingRuleHandlers(proposals, queries, store, validators, seams.Ids).AddTo(local);
         new LoginHandlers(writer, store, validators, settings, logger).AddTo(local);
         new LogoutHandler(writer, store, raft, seams.Time).AddTo(table);

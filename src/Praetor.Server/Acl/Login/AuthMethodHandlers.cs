@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Jwt;
 using Praetor.Acl.Rules;
@@ -16,12 +17,13 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Login;
 
 /// <summary>Reads and writes of auth methods.</summary>
-internal sealed class AuthMethodHandlers(
+internal sealed partial class AuthMethodHandlers(
     Proposals proposals,
     BlockingQuery queries,
     StateStore store,
     Validators validators,
-    ServerSettings settings
+    ServerSettings settings,
+    ILogger logger
 )
 {
     private const string Invalid = "Invalid Auth Method";
@@ -136,7 +138,12 @@ internal sealed class AuthMethodHandlers(
             return rejection;
         }
 
-        var method = request.AuthMethod with { Type = present?.Type ?? request.AuthMethod.Type };
+        if (request.AuthMethod.TokenNameFormat.Length > 0)
+        {
+            LogTokenNameFormatIgnored(logger, request.AuthMethod.Name);
+        }
+
+        var method = request.AuthMethod with { Type = present?.Type ?? request.AuthMethod.Type, TokenNameFormat = "" };
         try
         {
             await validators.Create(method, isNew: true).CheckProviderAsync(cancellationToken);
@@ -188,4 +195,11 @@ internal sealed class AuthMethodHandlers(
         return await proposals.WriteAsync(MessageType.AclAuthMethodDelete, entry, caller.Author, cancellationToken)
             ?? RpcResult.Success(true);
     }
+
+    [LoggerMessage(
+        EventId = 5957,
+        Level = LogLevel.Warning,
+        Message = "TokenNameFormat of the auth method {Name} has no effect, because Praetor's ACL tokens have no names"
+    )]
+    private static partial void LogTokenNameFormatIgnored(ILogger logger, string name);
 }

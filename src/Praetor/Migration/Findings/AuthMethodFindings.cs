@@ -11,7 +11,11 @@ namespace Praetor.Migration.Findings;
 internal static class AuthMethodFindings
 {
     public static IEnumerable<Finding> Examine(ClusterInventory cluster) =>
-        [.. cluster.AuthMethods.Select(CheckMethod).OfType<Finding>(), .. CheckSelectors(cluster)];
+        [
+            .. cluster.AuthMethods.Select(CheckMethod).OfType<Finding>(),
+            .. CheckTokenNames(cluster),
+            .. CheckSelectors(cluster),
+        ];
 
     private static Finding? CheckMethod(AclAuthMethod method)
     {
@@ -40,6 +44,17 @@ internal static class AuthMethodFindings
     private static bool NeedsUnsupportedKey(JwtConfig config) =>
         (config.JwtValidationPubKeys ?? []).Any(static it => VerificationKey.FromPem(it) is null)
         || (config.JwtSupportedAlgs ?? []).Contains("EdDSA");
+
+    private static IEnumerable<Finding> CheckTokenNames(ClusterInventory cluster) =>
+        from method in cluster.AuthMethods
+        where method.TokenNameFormat.Length > 0
+        select new Finding(
+            Severity.BehavesDifferently,
+            Areas.Acl,
+            $"auth method {GoQuote.Quote(method.Name)}",
+            "TokenNameFormat has no effect, because Praetor's ACL tokens have no names.",
+            "Make sure that no program depends on the names of the tokens."
+        );
 
     /// <summary>A Kubernetes login always has all of its fields, so its selectors behave as in Consul.</summary>
     private static IEnumerable<Finding> CheckSelectors(ClusterInventory cluster) =>

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Praetor.Configuration;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Migration.Findings;
@@ -64,15 +65,26 @@ internal static partial class ConfigurationFindings
             ),
             .. config
                 .WarningsAboutIgnoredKeys()
-                .Select(warning => new Finding(
-                    Severity.BehavesDifferently,
-                    Areas.Configuration,
-                    GetSubject(config.GetSource(warning.Key)),
-                    $"{warning.Text}.",
-                    "Make sure that you do not depend on the setting. See docs/compatibility/configuration.md."
-                )),
+                .Select(warning => DescribeIgnoredKey(GetSubject(config.GetSource(warning.Key)), warning)),
         ];
     }
+
+    private static Finding DescribeIgnoredKey(string subject, ConfigProblem warning) =>
+        warning.Key.StartsWith("connect.virtual_ip_cidr_", StringComparison.Ordinal)
+            ? new(
+                Severity.BehavesDifferently,
+                Areas.Configuration,
+                subject,
+                $"{warning.Text}. If the setting changes the range, the virtual IPs of all services would change.",
+                "Move the virtual IPs back to Consul's default range before you migrate, and restart the clients that have cached them."
+            )
+            : new(
+                Severity.BehavesDifferently,
+                Areas.Configuration,
+                subject,
+                $"{warning.Text}.",
+                "Make sure that you do not depend on the setting. See docs/compatibility/configuration.md."
+            );
 
     private static IEnumerable<Finding> CheckTlsFiles(string subject, string? fault) =>
         fault is null

@@ -208,6 +208,21 @@ public sealed class LoginHandlersTests : IAsyncLifetime
         }
     }
 
+    [Fact]
+    public async Task TokenNameFormat_is_accepted_with_a_warning_and_is_not_stored()
+    {
+        var request = new AclAuthMethodSetRequest
+        {
+            Token = Management,
+            AuthMethod = Jwt with { TokenNameFormat = "${auth_method_name}" },
+        };
+
+        var stored = await _server.CallAsync(AclMethods.AuthMethodSet, request);
+
+        Assert.Equal("", stored.TokenNameFormat);
+        Assert.Contains(_log.Lines, static it => it.Text.Contains("TokenNameFormat", StringComparison.Ordinal));
+    }
+
     public ValueTask DisposeAsync()
     {
         _signer.Dispose();

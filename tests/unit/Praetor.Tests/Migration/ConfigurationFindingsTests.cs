@@ -40,6 +40,11 @@ public sealed class ConfigurationFindingsTests : IDisposable
         "behaves-differently",
         "telemetry.circonus_api_token has no effect"
     )]
+    [InlineData(
+        """connect { virtual_ip_cidr_v4 = "10.9.0.0/16" }""",
+        "behaves-differently",
+        "virtual IPs of all services would change"
+    )]
     [InlineData("setting_of_newer_consul = true", "would-break", "invalid config key setting_of_newer_consul")]
     [InlineData($"""server = "{Secret}" """, "would-break", "'server' expected type 'bool'")]
     [InlineData($"encrypt = {Secret}", "would-break", "would not start")]
