@@ -1,3 +1,4 @@
+using Praetor.Configuration.Keys;
 using Praetor.Configuration.Sources;
 using Praetor.Foundation.Files;
 using Praetor.Foundation.Network;
@@ -42,6 +43,9 @@ public sealed record ConfigValidation(bool IsValid, IReadOnlyList<string> Output
             : quiet ? new ConfigValidation(true, [], [])
             : new ConfigValidation(true, ["Configuration is valid!"], outcome.Warnings);
     }
+
+    /// <summary>Whether an agent accepts this key at the top level of a file.</summary>
+    public static bool IsAgentKey(string name) => AgentKeys.Schema.Has(name);
 
     private static ConfigValidation Rejected(string error) => new(false, [], [error]);
 }

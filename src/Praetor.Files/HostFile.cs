@@ -1,3 +1,6 @@
+using Praetor.Foundation.Files;
+using Praetor.Foundation.Limits;
+
 namespace Praetor.Files;
 
 /// <summary>
@@ -6,13 +9,31 @@ namespace Praetor.Files;
 /// </summary>
 public static class HostFile
 {
-    public static string ReadAllText(string path) => File.ReadAllText(HostPath.ResolveParents(path));
+    /// <summary>Reads a user's text file. See <see cref="UserInput"/>.</summary>
+    public static string ReadAllText(string path)
+    {
+        using var file = OpenRead(path);
+        return UserInput.ReadText(file, path);
+    }
 
-    public static Task<string> ReadAllTextAsync(string path, CancellationToken cancellationToken) =>
-        File.ReadAllTextAsync(HostPath.ResolveParents(path), cancellationToken);
+    /// <inheritdoc cref="ReadAllText"/>
+    public static async Task<string> ReadAllTextAsync(string path, CancellationToken cancellationToken)
+    {
+        await using var file = OpenRead(path);
+        var bytes = await UserInput.ReadBytesAsync(file, path, SizeLimits.Files.FileBytes, cancellationToken);
+        return UserInput.ToText(bytes, path);
+    }
 
+    /// <summary>
+    /// Reads a file of the operating system, such as <c>/etc/passwd</c>. Invalid bytes are replaced, because one line in
+    /// an old encoding must not make the other lines unusable.
+    /// </summary>
+    public static string ReadSystemText(string path) => File.ReadAllText(HostPath.ResolveParents(path));
+
+    /// <summary>Reads a file that is not text, and that has no size limit.</summary>
     public static byte[] ReadAllBytes(string path) => File.ReadAllBytes(HostPath.ResolveParents(path));
 
+    /// <inheritdoc cref="ReadAllBytes"/>
     public static Task<byte[]> ReadAllBytesAsync(string path, CancellationToken cancellationToken) =>
         File.ReadAllBytesAsync(HostPath.ResolveParents(path), cancellationToken);
 

@@ -1,4 +1,5 @@
 using Praetor.Files;
+using Praetor.Foundation.Files;
 
 namespace Praetor.RestClient;
 
@@ -12,6 +13,7 @@ public static class FileFailure
     public static string Opening(string path, Exception failure) =>
         failure switch
         {
+            UserInputException => failure.Message,
             FileNotFoundException or DirectoryNotFoundException => $"open {path}: no such file or directory",
             // .NET throws the same exception for a directory and for a missing permission.
             UnauthorizedAccessException when Directory.Exists(HostPath.ResolveIfPossible(path)) =>

@@ -32,7 +32,7 @@ public static class PortNames
     {
         try
         {
-            return HostFile.ReadAllText("/etc/services");
+            return HostFile.ReadSystemText("/etc/services");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -39,7 +39,7 @@ internal static class ThreadLimit
     {
         try
         {
-            return File.Exists(path) ? HostFile.ReadAllText(path) : "";
+            return File.Exists(path) ? HostFile.ReadSystemText(path) : "";
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -43,8 +43,16 @@ public static class PolicyParser
 
         return FindRepeatedKey(document) is { } repeated
             ? $"{Unreadable}At {repeated.Position}: {repeated.Key}: set more than once, with different values"
-            : ValidateForConsul(text, document) ?? ValidateDenyRules(document);
+            : ValidateForConsul(text, document) ?? ValidateComments(text) ?? ValidateDenyRules(document);
     }
+
+    /// <summary>A comment ends only at a line feed, so it would hide the rules after a carriage return.</summary>
+    private static string? ValidateComments(string text) =>
+        text.Split('\n')
+            .SelectMany(static line => line.TrimEnd().Split('\r')[..^1])
+            .Any(static it => it.Contains('#') || it.Contains("//", StringComparison.Ordinal))
+            ? $"{Unreadable}a comment ends with a carriage return, and hides the rules after it. End each line with a line feed"
+            : null;
 
     /// <summary>Rejects a <c>deny</c> that would have no effect, for example because its resource is misspelled.</summary>
     private static string? ValidateDenyRules(ObjectNode document) =>

@@ -15,9 +15,6 @@ namespace Praetor.Agent.Membership;
 /// </summary>
 internal static partial class KeyringFile
 {
-    /// <summary>The longest accepted file: more than a full keyring with white space.</summary>
-    private const int BytesMax = 64 * 1024;
-
     /// <summary>Reads the keyring. Creates the file if there is none and a key is configured.</summary>
     /// <param name="disk">The disk; null if nothing is persisted, so that the configured key is the keyring.</param>
     /// <param name="path">The file.</param>
@@ -83,12 +80,10 @@ internal static partial class KeyringFile
     /// <exception cref="StorageException">The file cannot be read, or is not a keyring.</exception>
     public static byte[][] Read(IDisk disk, string path)
     {
-        using var file = disk.OpenRead(path);
-        var bytes = new byte[Math.Min(file.Length, BytesMax)];
-        var read = file.ReadAt(0, bytes);
+        var text = ReplacedFile.ReadUserText(disk, path);
         try
         {
-            using var json = JsonDocument.Parse(bytes.AsMemory(0, read));
+            using var json = JsonDocument.Parse(text);
             byte[][] keys =
             [
                 .. json.RootElement.EnumerateArray().Select(static key => DecodeKey(key.GetString() ?? "")),

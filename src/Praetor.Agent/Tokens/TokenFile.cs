@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Praetor.Acl.Tokens;
+using Praetor.Foundation.Files;
 using Praetor.Foundation.Storage;
 
 namespace Praetor.Agent.Tokens;
@@ -9,9 +10,6 @@ namespace Praetor.Agent.Tokens;
 internal static class TokenFile
 {
     public const string Name = "acl-tokens.json";
-
-    // Six secrets of the length that the API accepts, with every character escaped.
-    private const int LengthMax = 1024 * 1024;
 
     private static readonly (string Key, AgentTokenKind Kind)[] Keys =
     [
@@ -32,11 +30,9 @@ internal static class TokenFile
             return [];
         }
 
-        using var file = disk.OpenRead(Name);
-        var bytes = new byte[Math.Min(file.Length, LengthMax)];
         try
         {
-            using var json = JsonDocument.Parse(bytes.AsMemory(0, file.ReadAt(0, bytes)));
+            using var json = JsonDocument.Parse(ReplacedFile.ReadUserText(disk, Name));
             var tokens = new SortedList<AgentTokenKind, string>();
             // Consul before 1.11 wrote the recovery token under another key.
             foreach (var (key, kind) in Keys.Prepend(("agent_master", AgentTokenKind.AgentRecovery)))
@@ -49,7 +45,8 @@ internal static class TokenFile
 
             return tokens;
         }
-        catch (Exception damaged) when (damaged is JsonException or InvalidOperationException)
+        catch (Exception damaged)
+            when (damaged is JsonException or InvalidOperationException or { InnerException: UserInputException })
         {
             // The message is dropped because it can quote a secret.
             return null;

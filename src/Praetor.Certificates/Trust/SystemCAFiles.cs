@@ -33,9 +33,9 @@ internal static class SystemCAFiles
             : Directories;
         var files = ReadEach(directories, static it => Directory.GetFiles(HostPath.ResolveParents(it)))
             .SelectMany(static it => it);
-        var certificates = ReadEach(bundles, HostFile.ReadAllText)
+        var certificates = ReadEach(bundles, HostFile.ReadSystemText)
             .Take(1)
-            .Concat(ReadEach(files, HostFile.ReadAllText))
+            .Concat(ReadEach(files, HostFile.ReadSystemText))
             .SelectMany(PemBlocks.Certificates)
             .Select(static it => PemEncoding.WriteString("CERTIFICATE", it));
         return string.Join('\n', certificates.Distinct());

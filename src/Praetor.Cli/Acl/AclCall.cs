@@ -1,4 +1,3 @@
-using System.Text;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
@@ -17,8 +16,8 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
     /// <summary>The argument itself, a file for <c>@FILE</c>, or standard input for <c>-</c>.</summary>
     public async Task<string> LoadAsync(string argument, string failure, CancellationToken cancellationToken)
     {
-        var (bytes, error) = await DataArgument.ReadAsync(Context, argument, cancellationToken);
-        return Encoding.UTF8.GetString(bytes ?? throw new CommandException($"{failure}: {error}"));
+        var (text, error) = await DataArgument.ReadTextAsync(Context, argument, cancellationToken);
+        return text ?? throw new CommandException($"{failure}: {error}");
     }
 
     /// <summary>

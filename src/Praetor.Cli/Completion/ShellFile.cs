@@ -15,7 +15,7 @@ internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
     /// <summary>Adds the lines that are not there yet.</summary>
     public void Install()
     {
-        var text = File.Exists(path) ? File.ReadAllText(path, Bytes) : "";
+        var text = File.Exists(path) ? Bytes.GetString(HostFile.ReadAllBytes(path)) : "";
         var present = text.Split('\n');
         var missing = lines.Select(Encoded).Where(line => !present.Contains(line)).ToList();
         if (missing.Count > 0)
@@ -35,7 +35,7 @@ internal sealed class ShellFile(string path, IReadOnlyList<string> lines)
             return;
         }
 
-        var text = File.ReadAllText(path, Bytes);
+        var text = Bytes.GetString(HostFile.ReadAllBytes(path));
         var ours = Encoded(lines[^1]);
         var left = string.Join('\n', text.Split('\n').Where(line => line != ours));
         if (left != text)

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Text;
 using System.Text.Json;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Hcl;
@@ -19,6 +18,13 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
     // The keys of these maps are chosen by the user, so "namespace" is an ordinary key in them.
     private static readonly string[] FreeFormMaps = ["Meta", "Config", "Arguments", "Add", "Set"];
 
+    // The decoder merges the blocks of a map. Other repeated blocks are the items of a list.
+    private static readonly RepeatedKeys Repeated = new(
+        isMerged: static key =>
+            FreeFormMaps.Concat(["Subsets", "Failover"]).Contains(key, StringComparer.OrdinalIgnoreCase),
+        isCollected: static _ => false
+    );
+
     /// <summary>Reads an entry in HCL or JSON from a file, or from standard input for <c>-</c>.</summary>
     /// <returns>The entry, or null and the error text.</returns>
     public static async Task<(ConfigEntryFile? Entry, string Fault)> ReadAsync(
@@ -28,13 +34,13 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
     )
     {
         var source = path == "-" || path.StartsWith('@') ? path : "@" + path;
-        var data = await DataArgument.ReadAsync(context, source, cancellationToken);
-        if (data.Bytes is not { } bytes)
+        var data = await DataArgument.ReadTextAsync(context, source, cancellationToken);
+        if (data.Value is not { } text)
         {
             return (null, $"Failed to load data: {data.Error}");
         }
 
-        var (entry, fault) = Parse(Encoding.UTF8.GetString(bytes));
+        var (entry, fault) = Parse(text);
         return (entry, $"Failed to decode config entry input: {fault}");
     }
 
@@ -44,6 +50,11 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
         if (!HclTree.TryRead(text, out var tree, out var syntax))
         {
             return (null, syntax);
+        }
+
+        if (Repeated.Validate(tree) is { } repeated)
+        {
+            return (null, $"{repeated}. Keep one value, and put each config entry into a file of its own");
         }
 
         if (!ConfigEntryText.TryReadKind(tree, out var kind, out var fault))

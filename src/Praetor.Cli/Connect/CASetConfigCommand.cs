@@ -56,7 +56,7 @@ internal sealed class CASetConfigCommand : ApiCommand
         try
         {
             configuration = GoJson.Decode<CAConfiguration>(
-                await HostFile.ReadAllBytesAsync(_file.Value, cancellationToken)
+                JsonDocuments.ToSingleObject(await HostFile.ReadAllTextAsync(_file.Value, cancellationToken))
             );
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

@@ -1,7 +1,9 @@
 using System.Globalization;
 using Praetor.Cli.Agents;
 using Praetor.Cli.Running;
+using Praetor.Foundation.Files;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.RemoteExecution;
 using Praetor.RestClient;
@@ -108,9 +110,13 @@ internal sealed class ExecCommand : ApiCommand
         var job = new RemoteExecJob { Wait = _wait.Value };
         if (arguments is ["-"])
         {
-            using var script = new MemoryStream();
-            await context.Input.CopyToAsync(script, cancellationToken);
-            return job with { Script = script.ToArray() };
+            var script = UserInput.ReadBytesAsync(
+                context.Input,
+                UserInput.StandardInput,
+                SizeLimits.Files.FileBytes,
+                cancellationToken
+            );
+            return job with { Script = await script };
         }
 
         return _shell.Value ? job with { Command = string.Join(' ', arguments) } : job with { Args = arguments };

@@ -55,7 +55,7 @@ internal sealed record HostSystem
     public string? ReadLinkTarget(string path) => new FileInfo(Root + path).LinkTarget;
 
     /// <summary>Null if the file does not exist.</summary>
-    public string? Read(string path) => File.Exists(Root + path) ? HostFile.ReadAllText(Root + path) : null;
+    public string? Read(string path) => File.Exists(Root + path) ? HostFile.ReadSystemText(Root + path) : null;
 
     /// <summary>Writes a file that all users can read. A null text deletes the file.</summary>
     public void Write(string path, string? text)

@@ -147,7 +147,8 @@ internal sealed class IntentionCreateCommand : ApiCommand
         {
             try
             {
-                intentions.Add(GoJson.Decode<Intention>(await HostFile.ReadAllBytesAsync(path, cancellationToken)));
+                var text = await HostFile.ReadAllTextAsync(path, cancellationToken);
+                intentions.Add(GoJson.Decode<Intention>(JsonDocuments.ToSingleObject(text)));
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
             {

@@ -4,6 +4,7 @@ using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
 using Praetor.RestClient;
@@ -64,8 +65,13 @@ internal sealed class KvImportCommand : ApiCommand
             );
         }
 
-        var data = await DataArgument.ReadAsync(context, arguments[0], cancellationToken);
-        if (data.Bytes is not { } json)
+        var data = await DataArgument.ReadTextAsync(
+            context,
+            arguments[0],
+            SizeLimits.Files.ImportBytes,
+            cancellationToken
+        );
+        if (data.Value is not { } json)
         {
             return Fail(context, $"Error! {data.Error}");
         }
@@ -80,14 +86,14 @@ internal sealed class KvImportCommand : ApiCommand
     private async Task<int> ImportAsync(
         CommandContext context,
         ApiClient client,
-        byte[] json,
+        string json,
         CancellationToken cancellationToken
     )
     {
         IReadOnlyList<ExportedEntry> entries;
         try
         {
-            entries = ExportedEntry.Read(json);
+            entries = ExportedEntry.Read(JsonDocuments.ToSingleValue(json));
         }
         catch (JsonFormatException wrong)
         {

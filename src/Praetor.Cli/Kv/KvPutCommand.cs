@@ -1,3 +1,4 @@
+using System.Text;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
@@ -84,8 +85,8 @@ internal sealed class KvPutCommand : ApiCommand
             );
         }
 
-        var data = await DataArgument.ReadAsync(context, arguments.Count > 1 ? arguments[1] : "", cancellationToken);
-        if (data.Bytes is not { } value)
+        var data = await ReadValueAsync(context, arguments.Count > 1 ? arguments[1] : "", cancellationToken);
+        if (data.Value is not { } value)
         {
             return Fail(context, $"Error! {data.Error}");
         }
@@ -122,6 +123,22 @@ internal sealed class KvPutCommand : ApiCommand
                 return await WriteAsync(context, kv.WithTtl(_ttl.Value), entry, cancellationToken);
             }
         );
+    }
+
+    /// <summary>A value is bytes, but its base64 form is text.</summary>
+    private async Task<DataOutcome<byte[]>> ReadValueAsync(
+        CommandContext context,
+        string argument,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!_base64.Value)
+        {
+            return await DataArgument.ReadBytesAsync(context, argument, cancellationToken);
+        }
+
+        var (text, error) = await DataArgument.ReadTextAsync(context, argument, cancellationToken);
+        return new(text is null ? null : Encoding.UTF8.GetBytes(text), error);
     }
 
     private Task<int> WriteAsync(CommandContext context, KvApi kv, DirEntry entry, CancellationToken cancellationToken)

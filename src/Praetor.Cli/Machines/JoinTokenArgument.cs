@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Foundation.Files;
 using Praetor.Model.Machines;
 
 namespace Praetor.Cli.Machines;
@@ -28,8 +29,8 @@ public static class JoinTokenArgument
             context.Error.Flush();
         }
 
-        using var input = new StreamReader(context.Input, leaveOpen: true);
-        return JoinToken.Parse((await input.ReadLineAsync(cancellationToken))?.Trim() ?? "")
+        var line = await UserInput.ReadFirstLineAsync(context.Input, UserInput.StandardInput, cancellationToken);
+        return JoinToken.Parse(line.Trim())
             ?? throw new CommandException("The first line of standard input must be a complete join token.");
     }
 }

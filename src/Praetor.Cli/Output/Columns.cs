@@ -14,6 +14,8 @@ public static class Columns
     /// <param name="rows">The header first; all have the same number of cells.</param>
     public static string Format(IReadOnlyList<IReadOnlyList<string>> rows)
     {
+        // A line break in a name would add a row.
+        rows = [.. rows.Select(static row => row.Select(static cell => cell.ReplaceLineEndings(" ")).ToList())];
         var widths = new int[rows.Max(row => row.Count)];
         foreach (var row in rows)
         {

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Files;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Running;
@@ -56,7 +57,7 @@ public abstract class Command : ICommand
             using var held = LocksHost ? await context.LockHostAsync(context, cancellationToken) : null;
             return await ExecuteAsync(context, Flags.Arguments, cancellationToken);
         }
-        catch (CommandException failure)
+        catch (Exception failure) when (failure is CommandException or UserInputException)
         {
             return Fail(context, failure.Message);
         }

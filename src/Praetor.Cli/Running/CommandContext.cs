@@ -62,6 +62,9 @@ public sealed class CommandContext
     public Func<CommandContext, CancellationToken, Task<IDisposable?>> LockHostAsync { get; init; } =
         static (_, _) => Task.FromResult<IDisposable?>(null);
 
+    /// <summary>Whether an agent accepts this key at the top level of a configuration file.</summary>
+    public Func<string, bool> IsAgentKey { get; init; } = static _ => false;
+
     /// <summary>Replaces the network in tests; otherwise null.</summary>
     public HttpMessageHandler? Network { get; init; }
 

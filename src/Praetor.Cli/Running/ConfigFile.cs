@@ -1,4 +1,5 @@
 using Praetor.Files;
+using Praetor.Foundation.Files;
 using Praetor.Foundation.Hcl;
 using Praetor.RestClient;
 
@@ -29,7 +30,11 @@ internal sealed record ConfigFile(string Path, ObjectNode Root)
             return $"config: Readdir failed on {path}. {failure.Message}";
         }
 
-        foreach (var file in entries.Where(IsConfiguration).Order(StringComparer.Ordinal))
+        foreach (
+            var file in entries
+                .Where(static it => IsConfiguration(it) && !EditorFiles.Contains(it))
+                .Order(StringComparer.Ordinal)
+        )
         {
             if (ReadFile(file, files) is { } error)
             {
@@ -39,6 +44,18 @@ internal sealed record ConfigFile(string Path, ObjectNode Root)
 
         return null;
     }
+
+    /// <summary>
+    /// Rejects a key at the top level that neither the command nor an agent knows, such as a misspelled block. An
+    /// agent's keys are skipped, because the file may be the agent's own.
+    /// </summary>
+    public string? ValidateKeys(Func<string, bool> isAgentKey, params string[] ownKeys) =>
+        Root.Entries.FirstOrDefault(it =>
+            !ownKeys.Contains(it.Key, StringComparer.OrdinalIgnoreCase) && !isAgentKey(it.Key)
+        )
+            is { } unknown
+            ? $"failed to parse {Path}: invalid config key {unknown.Key}. Put the settings into a \"{ownKeys[0]}\" block"
+            : null;
 
     private static bool IsConfiguration(string path) =>
         path.EndsWith(".json", StringComparison.Ordinal) || path.EndsWith(".hcl", StringComparison.Ordinal);

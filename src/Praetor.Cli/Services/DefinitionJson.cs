@@ -30,6 +30,10 @@ internal static class DefinitionJson
         return buffer.WrittenSpan.ToArray();
     }
 
+    /// <summary>Whether the blocks with this key form a list.</summary>
+    public static bool IsList(string key) =>
+        Lists.Contains(key.Replace("_", "", StringComparison.Ordinal).ToUpperInvariant());
+
     private static void WriteObject(Utf8JsonWriter writer, IEnumerable<ObjectEntry> members, bool keepsNames)
     {
         writer.WriteStartObject();

@@ -27,7 +27,10 @@ internal static class DefinitionMembers
     /// </summary>
     private static IEnumerable<ObjectEntry> ConvertService(ObjectNode service)
     {
-        if (ListItems(service.Find("check")).Count <= 1 && service.Find("checks") is null)
+        if (
+            service.Entries.Where(static it => IsNamed(it, "check")).Sum(static it => ListItems(it.Value).Count) <= 1
+            && service.Find("checks") is null
+        )
         {
             return service.Entries;
         }
@@ -38,7 +41,7 @@ internal static class DefinitionMembers
         return [.. byIsCheck[false], new("checks", default, checks)];
     }
 
-    private static IReadOnlyList<ValueNode> ListItems(ValueNode? node) =>
+    public static IReadOnlyList<ValueNode> ListItems(ValueNode? node) =>
         node switch
         {
             null or NullNode => [],

@@ -52,7 +52,7 @@ internal sealed class ServicesDeregisterCommand : ApiCommand
 
         foreach (var path in arguments)
         {
-            if (ServiceDefinitionFile.Read(path, definitions) is { } error)
+            if (ServiceDefinitionFile.Read(context, path, registers: false, definitions) is { } error)
             {
                 return Task.FromResult(Fail(context, $"Error: {error}"));
             }

@@ -82,7 +82,7 @@ internal sealed class ServicesRegisterCommand : ApiCommand
 
         foreach (var path in arguments)
         {
-            if (ServiceDefinitionFile.Read(path, definitions) is { } error)
+            if (ServiceDefinitionFile.Read(context, path, registers: true, definitions) is { } error)
             {
                 return Task.FromResult(Fail(context, $"Error: {error}"));
             }

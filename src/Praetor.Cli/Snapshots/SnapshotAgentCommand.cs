@@ -123,7 +123,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        if (_files.Apply(warning => context.Error.WriteLine($"Warning: {warning}")) is { } error)
+        if (_files.Apply(context.IsAgentKey, warning => context.Error.WriteLine($"Warning: {warning}")) is { } error)
         {
             return Fail(context, $"Error starting the snapshot agent: {error}");
         }

@@ -11,6 +11,7 @@ namespace Praetor.Cli.Snapshots;
 /// </summary>
 internal sealed class SnapshotAgentFiles
 {
+    private const string Block = "snapshot_agent";
     private const string MetaPrefix = "login.meta.";
 
     private static readonly Dictionary<string, string> FlagsByKey = new(StringComparer.OrdinalIgnoreCase)
@@ -81,7 +82,7 @@ internal sealed class SnapshotAgentFiles
     }
 
     /// <summary>Sets the flags from the files, and warns about ignored keys. Returns an error, or null.</summary>
-    public string? Apply(Action<string> warn)
+    public string? Apply(Func<string, bool> isAgentKey, Action<string> warn)
     {
         var files = new List<ConfigFile>();
         foreach (var path in _paths)
@@ -92,11 +93,15 @@ internal sealed class SnapshotAgentFiles
             }
         }
 
-        // The directory may be the agent's own, so other blocks are skipped.
+        if (files.Select(it => Validate(isAgentKey, it)).OfType<string>().FirstOrDefault() is { } invalid)
+        {
+            return invalid;
+        }
+
         var settings = (
             from file in files
             from block in file.Root.Entries
-            where block.Key.Equals("snapshot_agent", StringComparison.OrdinalIgnoreCase)
+            where block.Key.Equals(Block, StringComparison.OrdinalIgnoreCase)
             from leaf in GetLeaves("", block.Value)
             select (file.Path, leaf.Key, leaf.Value)
         ).ToList();
@@ -127,6 +132,20 @@ internal sealed class SnapshotAgentFiles
         return null;
     }
 
+    private static string? Validate(Func<string, bool> isAgentKey, ConfigFile file)
+    {
+        // The leaves of all blocks are used, so only the values of single keys can be lost.
+        var repeated = new RepeatedKeys(
+            isMerged: static _ => false,
+            isCollected: static it => it.Value is ListNode or ObjectNode
+        );
+        var own = file.Root.Entries.Where(static it => it.Key.Equals(Block, StringComparison.OrdinalIgnoreCase));
+        return file.ValidateKeys(isAgentKey, Block)
+            ?? (
+                repeated.Validate(new(default, [.. own])) is { } fault ? $"failed to parse {file.Path}: {fault}" : null
+            );
+    }
+
     private string? AddPath(string path)
     {
         _paths.Add(path);
@@ -153,6 +172,9 @@ internal sealed class SnapshotAgentFiles
         var text = value switch
         {
             TextNode it => it.Text,
+            // Only the keys of the block `snapshot` are numbers. Elsewhere, 2024.10 is a name.
+            NumberNode { Literal: { } written } when !key.StartsWith("snapshot.", StringComparison.OrdinalIgnoreCase) =>
+                written,
             NumberNode it => it.Value.ToString(CultureInfo.InvariantCulture),
             TruthNode it => it.Value ? "true" : "false",
             _ => null,

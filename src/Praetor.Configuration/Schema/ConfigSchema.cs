@@ -36,6 +36,9 @@ internal sealed class ConfigSchema
     /// <summary>All keys in order of declaration.</summary>
     public IReadOnlyList<ConfigKey> Keys { get; }
 
+    /// <summary>Whether an object may have a key or a section with this name.</summary>
+    public bool Has(string name) => _root.Members.ContainsKey(name);
+
     /// <summary>Reads an object. Unknown keys and wrong values go to <paramref name="errors"/>.</summary>
     /// <param name="prefix">The path of the object itself, with a dot at its end unless it is the root.</param>
     /// <param name="source">The file, for messages.</param>

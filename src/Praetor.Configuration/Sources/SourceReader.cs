@@ -15,6 +15,12 @@ internal sealed class SourceReader(
     List<string> warnings
 )
 {
+    // The agent merges repeated sections and lists.
+    private static readonly RepeatedKeys Repeated = new(
+        isMerged: static _ => false,
+        isCollected: static it => it.Value is ListNode or ObjectNode
+    );
+
     /// <summary>The configuration of the file, or of each file of the directory in byte order of the names.</summary>
     public IEnumerable<RawConfig> Read(string path)
     {
@@ -28,7 +34,8 @@ internal sealed class SourceReader(
             case ConfigPathKind.File:
                 return ReadAll([path]);
             case ConfigPathKind.DirectoryPath when files.List(path, out error) is { } inside:
-                return ReadAll([.. inside.Order(StringComparer.Ordinal).Select(FollowLink).Where(IsConfiguration)]);
+                var names = inside.Order(StringComparer.Ordinal).Where(IsOriginal);
+                return ReadAll([.. names.Select(FollowLink).Where(IsConfiguration)]);
             case ConfigPathKind.DirectoryPath:
                 problems.Add(new($"config: Readdir failed on {path}. {error}", ""));
                 return [];
@@ -50,6 +57,12 @@ internal sealed class SourceReader(
         {
             problems.Add(new($"failed to parse {source}: {error}", "") { Source = source });
             return null;
+        }
+
+        // A later value also overrides an earlier one across files, so an error would stop agents that work.
+        if (Repeated.Validate(node) is { } repeated)
+        {
+            warnings.Add($"{source}: {repeated}. The last value applies");
         }
 
         // Consul reads `services` before `service`, and `checks` before `check`. The order decides the ports of
@@ -111,6 +124,21 @@ internal sealed class SourceReader(
     {
         var target = files.ResolveLinks(path);
         return DetectFormat(target) is { } actual && actual != DetectFormat(path) ? target : path;
+    }
+
+    private bool IsOriginal(string path)
+    {
+        if (!EditorFiles.Contains(path))
+        {
+            return true;
+        }
+
+        if (IsConfiguration(path))
+        {
+            warnings.Add($"skipping file {path}, because its name is that of a backup, a lock file or a hidden file");
+        }
+
+        return false;
     }
 
     private bool IsConfiguration(string path)

@@ -12,11 +12,8 @@ internal static class PeersFile
     private const string Name = "peers.json";
     private const string InfoName = "peers.info";
 
-    // Ample for a thousand servers.
-    private const int BytesMax = 1 << 20;
-
     private const string Info = """
-        How to recover a raftPeers of servers that has lost its majority for good
+        How to recover a cluster that has lost its majority for good
 
         1. Stop all servers that are left.
         2. Write the file peers.json beside this one, the same on each of them. It lists the servers that are left:
@@ -51,12 +48,10 @@ internal static class PeersFile
             return null;
         }
 
-        using var file = disk.OpenRead(path);
-        var bytes = new byte[(int)Math.Min(file.Length, BytesMax)];
-        var read = file.ReadAt(0, bytes);
+        var text = ReplacedFile.ReadUserText(disk, path);
         try
         {
-            using var json = JsonDocument.Parse(bytes.AsMemory(0, read));
+            using var json = JsonDocument.Parse(text);
             if (json.RootElement.ValueKind != JsonValueKind.Array)
             {
                 throw new FormatException("the file must be a list of servers");

@@ -58,6 +58,7 @@ internal static class WeakScalar
     private static string? ToText(ValueNode node) =>
         node switch
         {
+            { Literal: { } written } => written,
             TruthNode truth => truth.Value ? "1" : "0",
             NumberNode { Whole: null, Value: var real } when double.IsFinite(real) => JsonNumber.Format(real),
             TextNode or NumberNode => GoValue.Show(node),

@@ -78,7 +78,7 @@ internal sealed class FilterSyntax
 
     private FilterExpression? ReadNot()
     {
-        if (_depth == SizeLimits.Requests.FilterDepth)
+        if (_depth > SizeLimits.Requests.FilterDepth)
         {
             _isTooDeep = true;
             return null;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Foundation.Hcl;
@@ -14,7 +15,7 @@ namespace Praetor.Foundation.Hcl;
 public static class HclTree
 {
     /// <summary>The nesting limit. Real files need much less, and it cannot overflow the stack.</summary>
-    public const int DepthMax = 200;
+    public const int DepthMax = SizeLimits.Files.HclDepth;
 
     /// <summary>Reads a whole text.</summary>
     /// <param name="error">What is wrong, beginning with line and column; empty otherwise.</param>
@@ -132,10 +133,10 @@ public static class HclTree
                     return new TextNode(token.Position, token.Text);
                 case HclTokenKind.Truth:
                     Advance();
-                    return new TruthNode(token.Position, token.Text == "true");
+                    return new TruthNode(token.Position, token.Text == "true") { Literal = token.Text };
                 case HclTokenKind.Number:
                     Advance();
-                    return Number(token);
+                    return Number(token) with { Literal = token.Text };
                 case HclTokenKind.OpenBrace:
                     return Braced(depth);
                 case HclTokenKind.OpenBracket:

@@ -31,7 +31,7 @@ public static class JsonTree
                 return true;
             }
 
-            var value = Value(ref reader, new Positions(utf8));
+            var value = Value(ref reader, new Positions(utf8) { IsFile = true });
             node = value as ObjectNode ?? throw JsonFormatException.Mismatch(Kind(value), node.GoType);
             return true;
         }
@@ -64,14 +64,16 @@ public static class JsonTree
     private static ValueNode Value(ref Utf8JsonReader reader, Positions positions)
     {
         var position = positions.Locate(reader.TokenStartIndex);
+        var isSpelled = reader.TokenType is JsonTokenType.Number or JsonTokenType.True or JsonTokenType.False;
+        var literal = isSpelled && positions.IsFile ? Encoding.UTF8.GetString(reader.ValueSpan) : null;
         return reader.TokenType switch
         {
             JsonTokenType.StartObject => Object(ref reader, position, positions),
             JsonTokenType.StartArray => List(ref reader, position, positions),
             JsonTokenType.String => new TextNode(position, JsonText.Read(ref reader)),
-            JsonTokenType.Number => new NumberNode(position, Number(ref reader), null),
+            JsonTokenType.Number => new NumberNode(position, Number(ref reader), null) { Literal = literal },
             JsonTokenType.Null => new NullNode(position),
-            var token => new TruthNode(position, token == JsonTokenType.True),
+            var token => new TruthNode(position, token == JsonTokenType.True) { Literal = literal },
         };
     }
 
@@ -111,6 +113,9 @@ public static class JsonTree
         private int _line = 1;
         private int _column = 1;
         private int _offset;
+
+        /// <summary>Whether the text is a file, and not a request body.</summary>
+        public bool IsFile { get; init; }
 
         public TextPosition Locate(long offset)
         {

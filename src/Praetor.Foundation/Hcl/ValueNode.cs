@@ -15,6 +15,11 @@ public readonly record struct TextPosition(int Line, int Column)
 /// </summary>
 public abstract record ValueNode(TextPosition Position)
 {
+    /// <summary>
+    /// How a file spells this number or boolean, such as <c>1.10</c>. Null for other values, and for request bodies.
+    /// </summary>
+    public string? Literal { get; init; }
+
     /// <summary>The Go type a generic decoder would give this value: part of Consul's error texts.</summary>
     public abstract string GoType { get; }
 

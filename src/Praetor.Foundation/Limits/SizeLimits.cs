@@ -28,7 +28,11 @@ public static class SizeLimits
     /// <summary>An HTTP request whose body is too large gets status 413.</summary>
     public static class Requests
     {
-        /// <summary>The body of an HTTP request, unless the endpoint has a limit of its own.</summary>
+        /// <summary>
+        /// The body of an HTTP request, unless the endpoint has a limit of its own. The name of a session or of a
+        /// prepared query, and a single tag, have no smaller limit. The name of a KV key is part of the URL, which
+        /// <c>http_config.max_header_bytes</c> limits to 1 MiB by default.
+        /// </summary>
         public const int BodyBytes = 4 * MiB;
 
         /// <summary>
@@ -78,6 +82,27 @@ public static class SizeLimits
 
         /// <summary>The failover <c>Targets</c> of a prepared query.</summary>
         public const int QueryTargets = 64;
+    }
+
+    /// <summary>
+    /// These limits apply to the files that you give to an agent or a command, and to standard input. Snapshots have no
+    /// size limit.
+    /// </summary>
+    public static class Files
+    {
+        /// <summary>
+        /// A file such as a configuration, a policy, a template, a certificate, or the value for <c>kv put</c>.
+        /// </summary>
+        public const int FileBytes = 64 * MiB;
+
+        /// <summary>The input of <c>kv import</c>. To move more data, export each prefix separately.</summary>
+        public const int ImportBytes = 512 * MiB;
+
+        /// <summary>The line of standard input that contains a join token or a recovery key.</summary>
+        public const int LineBytes = 64 * KiB;
+
+        /// <summary>The nesting levels of blocks and lists in HCL.</summary>
+        public const int HclDepth = 200;
     }
 
     /// <summary>

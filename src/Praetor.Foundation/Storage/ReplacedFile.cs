@@ -1,4 +1,6 @@
 using System.Text;
+using Praetor.Foundation.Files;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Storage;
 
@@ -9,7 +11,7 @@ public static class ReplacedFile
 {
     public const string TemporarySuffix = ".tmp";
 
-    /// <summary>Reads the start of a file as UTF-8. Returns null if the file does not exist.</summary>
+    /// <summary>Reads the start of a file that only Praetor writes. Returns null if the file does not exist.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public static string? ReadText(IDisk disk, string path, int bytesMax)
     {
@@ -21,6 +23,24 @@ public static class ReplacedFile
         using var file = disk.OpenRead(path);
         var bytes = new byte[Math.Min(file.Length, bytesMax)];
         return Encoding.UTF8.GetString(bytes, 0, file.ReadAt(0, bytes));
+    }
+
+    /// <summary>Reads a file that operators also write by hand, as <see cref="UserInput"/> does.</summary>
+    /// <exception cref="StorageException">The file is missing, too large or not valid text, or the disk fails.</exception>
+    public static string ReadUserText(IDisk disk, string path)
+    {
+        using var file = disk.OpenRead(path);
+        var name = $"{disk.Description}/{path}";
+        try
+        {
+            UserInput.CheckSize(file.Length, name, SizeLimits.Files.FileBytes);
+            var bytes = new byte[file.Length];
+            return UserInput.ToText(bytes[..file.ReadAt(0, bytes)], name);
+        }
+        catch (UserInputException unreadable)
+        {
+            throw new StorageException(unreadable.Message, unreadable);
+        }
     }
 
     /// <summary>Creates or replaces the file. It is durable when this completes.</summary>

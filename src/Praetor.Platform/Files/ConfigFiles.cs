@@ -7,12 +7,6 @@ namespace Praetor.Platform.Files;
 /// <summary>Reads configuration files from the local disk.</summary>
 public sealed class ConfigFiles : IConfigFiles
 {
-    /// <summary>
-    /// The size limit for one file, in bytes. It is far above any real configuration, and prevents endless reading of a
-    /// device or a log that was given by mistake.
-    /// </summary>
-    public const int SizeMax = 64 * 1024 * 1024;
-
     /// <inheritdoc/>
     public ConfigPathKind Examine(string path, out string reason)
     {
@@ -56,21 +50,8 @@ public sealed class ConfigFiles : IConfigFiles
     {
         try
         {
-            using var file = HostFile.OpenRead(path);
-            var bytes = new MemoryStream();
-            var buffer = new byte[16 * 1024];
-            for (int read; (read = file.Read(buffer)) > 0; )
-            {
-                bytes.Write(buffer, 0, read);
-                if (bytes.Length > SizeMax)
-                {
-                    reason = "file too large";
-                    return null;
-                }
-            }
-
             reason = "";
-            return System.Text.Encoding.UTF8.GetString(bytes.GetBuffer(), 0, (int)bytes.Length);
+            return HostFile.ReadAllText(path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -93,6 +74,7 @@ public sealed class ConfigFiles : IConfigFiles
     private static string Words(Exception failure) =>
         failure switch
         {
+            UserInputException invalid => invalid.Reason,
             FileNotFoundException or DirectoryNotFoundException => "no such file or directory",
             UnauthorizedAccessException => "permission denied",
             PathTooLongException => "file name too long",

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Praetor.Files;
 
 namespace Praetor.Platform.Files;
 
@@ -65,7 +66,7 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
             return number;
         }
 
-        foreach (var line in File.ReadLines(table))
+        foreach (var line in HostFile.ReadSystemText(table).Split('\n'))
         {
             if (
                 line.Split(':') is [var known, _, var text, ..]

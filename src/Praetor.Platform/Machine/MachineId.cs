@@ -39,7 +39,7 @@ public static class MachineId
     {
         try
         {
-            return Guid.TryParse(HostFile.ReadAllText(path).Trim(), out var id) ? id.ToString("D") : null;
+            return Guid.TryParse(HostFile.ReadSystemText(path).Trim(), out var id) ? id.ToString("D") : null;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
+using Praetor.Files;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Network;
@@ -18,7 +19,9 @@ public sealed class MachineNetwork : IHostNetwork
     public IReadOnlyList<InterfaceAddress> Addresses()
     {
         // .NET reports the gateways of all routes, so Linux's routing table decides.
-        var routed = File.Exists(RouteTable) ? FindDefaultInterface(File.ReadLines(RouteTable)) : null;
+        var routed = File.Exists(RouteTable)
+            ? FindDefaultInterface(HostFile.ReadSystemText(RouteTable).Split('\n'))
+            : null;
         var flagsOf = InterfaceFlags.Read();
         var addresses = new List<InterfaceAddress>();
         foreach (var found in NetworkInterface.GetAllNetworkInterfaces())

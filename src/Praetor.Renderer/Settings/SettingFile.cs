@@ -8,6 +8,11 @@ namespace Praetor.Renderer.Settings;
 /// </summary>
 internal sealed class SettingFile
 {
+    private static readonly RepeatedKeys Repeated = new(
+        isMerged: static key => !IsTemplate(key),
+        isCollected: static it => IsTemplate(it.Key)
+    );
+
     private readonly DecodeErrors _errors = new();
 
     private SettingFile() { }
@@ -18,6 +23,11 @@ internal sealed class SettingFile
         if (!HclTree.TryRead(text, out var root, out var error))
         {
             throw new FormatException($"error decoding config: At {error}");
+        }
+
+        if (Repeated.Validate(root) is { } repeated)
+        {
+            throw new FormatException($"error decoding config: {repeated}. Keep one value");
         }
 
         var (file, values) = (new SettingFile(), new SettingValues(SettingTable.Global));
@@ -72,7 +82,7 @@ internal sealed class SettingFile
         }
         else if (values.Declared.Any(it => it.Key.StartsWith($"{key}.", StringComparison.Ordinal)))
         {
-            ReadBlock(ReadBlocks(node).LastOrDefault(ObjectNode.Empty), values, $"{key}.", place);
+            ReadBlock(MergeBlocks(node), values, $"{key}.", place);
         }
         else
         {
@@ -84,6 +94,11 @@ internal sealed class SettingFile
 
     private static string? GetOldKey(Setting setting) =>
         setting.OldName.Length == 0 ? null : setting.Key[..(setting.Key.LastIndexOf('.') + 1)] + setting.OldName;
+
+    private static bool IsTemplate(string key) => key.Equals("template", StringComparison.OrdinalIgnoreCase);
+
+    private static ObjectNode MergeBlocks(ValueNode node) =>
+        new(node.Position, [.. ReadBlocks(node).SelectMany(static it => it.Entries)]);
 
     private static IEnumerable<ObjectNode> ReadBlocks(ValueNode node) =>
         node switch
@@ -107,7 +122,7 @@ internal sealed class SettingFile
             (SettingKind.Fraction, _) => throw Mismatch("float64", node),
             (SettingKind.List, TextNode text) => text.Text.Split(',', StringSplitOptions.RemoveEmptyEntries),
             (SettingKind.List or SettingKind.Command, ListNode list) => list.Items.Select(ReadText).ToArray(),
-            (SettingKind.Wait, ListNode or ObjectNode) => ReadWait(ReadBlocks(node).LastOrDefault(ObjectNode.Empty)),
+            (SettingKind.Wait, ListNode or ObjectNode) => ReadWait(MergeBlocks(node)),
             _ => setting.Parse(ReadText(node)),
         };
 

@@ -88,6 +88,7 @@ internal static class SettingSources
                 [
                     .. Directory
                         .GetFiles(HostPath.ResolveParents(path), "*", SearchOption.AllDirectories)
+                        .Where(static file => !EditorFiles.Contains(file))
                         .OrderBy(
                             // Sort a subdirectory's files at the position of the subdirectory's name.
                             static file =>

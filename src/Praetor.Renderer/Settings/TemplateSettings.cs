@@ -1,4 +1,5 @@
 using Praetor.Files;
+using Praetor.Foundation.Files;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Commands;
 using Praetor.RestClient;
@@ -96,6 +97,16 @@ internal sealed class TemplateSettings
 
     private static string ChooseFirst(params string[] texts) => texts.First(static text => text.Length > 0);
 
+    /// <summary>A template may produce a file in any encoding, so it is bytes unless it has a byte order mark.</summary>
+    private static string ReadSource(string path)
+    {
+        using var file = HostFile.OpenRead(path);
+        var bytes = UserInput.ReadBytes(file, path);
+        return bytes is [0xef, 0xbb, 0xbf, ..] or [0xff, 0xfe, ..] or [0xfe, 0xff, ..]
+            ? UserInput.ToTextKeepingLineEnds(bytes, path)
+            : GoString.FromBytes(bytes);
+    }
+
     private static string ReadText(string source, string contents)
     {
         try
@@ -104,7 +115,7 @@ internal sealed class TemplateSettings
             {
                 ("", "") => throw new RendererException("template: must specify exactly one of 'source' or 'contents'"),
                 ("", _) => contents,
-                (_, "") => GoString.FromBytes(HostFile.ReadAllBytes(source)),
+                (_, "") => ReadSource(source),
                 _ => throw new RendererException("template: cannot specify both 'source' and 'contents'"),
             };
         }

@@ -1,5 +1,6 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
+using Praetor.Configuration;
 using Praetor.Configuration.Build;
 using Praetor.Demo;
 using Praetor.Machines;
@@ -96,6 +97,7 @@ internal static class CommandLine
             CreateAwsBearerToken = AwsBearerToken.CreateAsync,
             CreateBackupStore = BackupStores.Create,
             SyncFile = DurableWrites.SyncFile,
+            IsAgentKey = static name => ConfigValidation.IsAgentKey(name),
             HandOver = ProcessHandOver.Run,
             ExpandAddress = static text =>
                 new AddressTemplates(new MachineNetwork()).TryExpand(text, out var expanded, out var fault)

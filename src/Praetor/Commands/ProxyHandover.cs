@@ -130,7 +130,7 @@ internal sealed partial class ProxyHandover(
     private static async Task<string?> StartSuccessorAsync(CancellationToken stopping)
     {
         // Unlike Environment.ProcessPath, this has the path from the unit, which can be a link to a new version.
-        var command = (await HostFile.ReadAllTextAsync("/proc/self/cmdline", stopping)).Split('\0')[..^1];
+        var command = HostFile.ReadSystemText("/proc/self/cmdline").Split('\0')[..^1];
         await using var pipe = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.Inheritable);
         using (pipe.ClientSafePipeHandle)
         {

@@ -9,7 +9,6 @@ namespace Praetor.Composition;
 internal static class NodeIdentity
 {
     private const string FileName = "node-id";
-    private const int FileLengthMax = 64;
 
     /// <summary>
     /// Returns the configured ID, or else the stored ID. If neither exists, derives an ID from the host or generates
@@ -66,10 +65,7 @@ internal static class NodeIdentity
             return null;
         }
 
-        using var file = disk.OpenRead(FileName);
-        var bytes = new byte[FileLengthMax];
-        var length = file.ReadAt(0, bytes);
-        var text = System.Text.Encoding.UTF8.GetString(bytes, 0, length).Trim().ToLowerInvariant();
+        var text = ReplacedFile.ReadUserText(disk, FileName).Trim().ToLowerInvariant();
         return UuidText.IsValid(text)
             ? text
             : throw new StorageException(

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Praetor.Cli.Running;
 using Praetor.Files;
 using Praetor.Foundation.Backups;
+using Praetor.Foundation.Files;
 using Praetor.Model.Recovery;
 
 namespace Praetor.Machines;
@@ -80,8 +81,8 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
             context.Error.Flush();
         }
 
-        using var input = new StreamReader(context.Input, leaveOpen: true);
-        return RecoveryKey.Parse((await input.ReadLineAsync(cancellationToken))?.Trim() ?? "")
+        var line = await UserInput.ReadFirstLineAsync(context.Input, UserInput.StandardInput, cancellationToken);
+        return RecoveryKey.Parse(line.Trim())
             ?? throw new CommandException(
                 $"The first line of standard input must be a complete recovery key, which begins with {RecoveryKey.Prefix}"
             );

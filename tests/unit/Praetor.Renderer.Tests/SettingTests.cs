@@ -58,6 +58,18 @@ public sealed class SettingTests
         );
     }
 
+    [Fact]
+    public void Repeated_blocks_are_all_used_and_a_key_with_two_values_is_rejected()
+    {
+        var values = Read([], ("CT_LOCAL_CONFIG", """consul { token = "a" } consul { address = "b" }"""));
+        var rejection = Assert.Throws<RendererException>(() =>
+            Read([], ("CT_LOCAL_CONFIG", """template { source = "a" source = "b" }"""))
+        );
+
+        Assert.Equal(("a", "b"), (values.Text("consul.token"), values.Text("consul.address")));
+        Assert.Contains("source: set more than once", rejection.Message, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(false, "-once")]
     [InlineData(true, "-consul-ssl-verify=false")]

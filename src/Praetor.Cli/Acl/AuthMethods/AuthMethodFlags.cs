@@ -1,4 +1,3 @@
-using System.Text;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
@@ -81,7 +80,7 @@ internal sealed class AuthMethodFlags(GoFlagSet flags)
         var text = await call.LoadAsync(_config.Value, "Error loading configuration file", cancellationToken);
         try
         {
-            return GoJson.DecodeDynamic(Encoding.UTF8.GetBytes(text)) as IReadOnlyDictionary<string, object?>
+            return GoJson.DecodeDynamic(JsonDocuments.ToSingleObject(text)) as IReadOnlyDictionary<string, object?>
                 ?? throw new CommandException($"{Failure}: expected an object");
         }
         catch (JsonFormatException unreadable)

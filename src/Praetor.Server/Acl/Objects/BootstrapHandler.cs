@@ -24,9 +24,6 @@ internal sealed partial class BootstrapHandler(
 {
     private const string ResetFile = "acl-bootstrap-reset";
 
-    // An index has at most 20 digits; the rest is room for white space.
-    private const int ResetFileBytesMax = 64;
-
     public void AddTo(AclMethodTable table) =>
         table.Add(
             AclMethods.BootstrapTokens,
@@ -88,9 +85,7 @@ internal sealed partial class BootstrapHandler(
     {
         try
         {
-            using var file = disk.OpenRead(ResetFile);
-            Span<byte> text = stackalloc byte[ResetFileBytesMax];
-            if (ulong.TryParse(text[..file.ReadAt(0, text)], CultureInfo.InvariantCulture, out var index))
+            if (ulong.TryParse(ReplacedFile.ReadUserText(disk, ResetFile), CultureInfo.InvariantCulture, out var index))
             {
                 return index;
             }

@@ -73,6 +73,14 @@ public sealed class PolicyParserTests
     [InlineData("{'key':{'a':{'policy':'deny'},'a':{'policy':'read'}},'key':{}}")]
     public void Blocks_may_repeat(string text) => Assert.Null(PolicyParser.ValidateNew(text.Replace('\'', '"')));
 
+    [Theory]
+    [InlineData("# secrets\rkey 'a' { policy = 'deny' }", false)]
+    [InlineData("// secrets\rkey 'a' { policy = 'deny' }\r", false)]
+    [InlineData("# secrets\r\nkey 'a' { policy = 'deny' }\r\n", true)]
+    [InlineData("acl = 'read'\rkey 'a' { policy = 'deny' } # last\r", true)]
+    public void Comment_may_not_hide_the_rules_after_a_carriage_return(string text, bool isValid) =>
+        Assert.Equal(isValid, PolicyParser.ValidateNew(text.Replace('\'', '"')) is null);
+
     /// <summary>The expected results are those of Consul 1.7.3.</summary>
     [Theory]
     [InlineData("\ufeffacl = 'read'", false)]

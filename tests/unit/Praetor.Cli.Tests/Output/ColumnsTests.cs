@@ -19,6 +19,15 @@ public sealed class ColumnsTests
     }
 
     [Fact]
+    public void Line_break_in_a_cell_adds_no_row() =>
+        Assert.Equal(
+            "a b  c\n",
+            Columns.Format([
+                ["a\r\nb", "c"],
+            ])
+        );
+
+    [Fact]
     public void Characters_outside_the_basic_plane_count_once()
     {
         Assert.Equal(

@@ -25,7 +25,7 @@ public sealed class ServiceFileTests : IDisposable
     [Fact]
     public async Task Register_warns_if_no_file_defines_a_service()
     {
-        var run = await CliRun.RunAsync(["services", "register", Write("web.json", """{"servce":{"name":"web"}}""")]);
+        var run = await CliRun.RunAsync(["services", "register", Write("web.json", "{}")]);
 
         Assert.Equal(0, run.Exit);
         Assert.StartsWith("Warning: Nothing was registered", run.Error, StringComparison.Ordinal);

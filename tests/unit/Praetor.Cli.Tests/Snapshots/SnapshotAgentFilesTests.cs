@@ -29,7 +29,7 @@ public sealed class SnapshotAgentFilesTests : IDisposable
         var warnings = new List<string>();
         flags.Parse(["-retain=7", "-config-dir", _directory.FullName]);
 
-        Assert.Null(files.Apply(warnings.Add));
+        Assert.Null(files.Apply(static key => key == "server", warnings.Add));
 
         Assert.Equal((7, "b", "/b"), (retain.Value, key.Value, path.Value));
         Assert.Contains("snapshot.service has no effect", Assert.Single(warnings), StringComparison.Ordinal);
@@ -45,7 +45,7 @@ public sealed class SnapshotAgentFilesTests : IDisposable
         var tokenFile = flags.AddString("token-file", "", "");
         flags.Parse(["-token=secret", "-config-file", path]);
 
-        Assert.Null(files.Apply(Assert.Fail));
+        Assert.Null(files.Apply(static key => key == "server", Assert.Fail));
 
         Assert.Equal(("secret", ""), (token.Value, tokenFile.Value));
     }

@@ -55,8 +55,8 @@ public sealed class RecordFilterTests
     [Fact]
     public void Filter_may_nest_a_hundred_levels_deep()
     {
-        Assert.True(Read(Nested(99)).Matches(new Box(5, 0)));
-        Assert.Equal("the expression nests more than 100 levels deep", ReadError(Nested(100)));
+        Assert.True(Read(Nested(100)).Matches(new Box(5, 0)));
+        Assert.Equal("the expression nests more than 100 levels deep", ReadError(Nested(101)));
         Assert.Equal("the expression nests more than 100 levels deep", ReadError(Nested(30_000)));
         Assert.Equal(
             "the expression nests more than 100 levels deep",

@@ -75,7 +75,7 @@ public sealed class ConfigFilesTests : IDisposable
     public void Endless_device_file_is_rejected()
     {
         Assert.Null(_files.Read("/dev/zero", out var reason));
-        Assert.Equal("file too large", reason);
+        Assert.Equal("file too large: the limit is 64 MiB", reason);
     }
 
     private string At(string name) => Path.Combine(_directory.FullName, name);
