@@ -41,6 +41,9 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>The policies and identities that the rules came from.</summary>
     public IReadOnlyList<RuleSource> Sources { get; init; } = [];
 
+    /// <summary>The names of the token's policies that are limited to other datacenters. Only explanations need them.</summary>
+    public IReadOnlyList<string> PoliciesElsewhere { get; init; } = [];
+
     /// <summary>
     /// Whether these permissions are known to apply in every datacenter. The token must be global, its policies and
     /// identities must not be limited to some datacenters, and the default policy must grant nothing.

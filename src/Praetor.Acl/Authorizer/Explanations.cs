@@ -54,7 +54,12 @@ public static class Explanations
             return $"The built-in identity {GoQuote.Quote(permissions.AccessorId)} {verdict}.";
         }
 
-        return $"None of the token's rules applies in this datacenter, and the default policy {verdict}.";
+        return $"No rule of the token matches, and the default policy {verdict}."
+            + string.Concat(
+                permissions.PoliciesElsewhere.Select(static it =>
+                    $" The policy {GoQuote.Quote(it)} is limited to other datacenters."
+                )
+            );
     }
 
     private static IReadOnlyList<Rule> ParseRules(RuleSource source) =>

@@ -31,8 +31,17 @@ public static class ExpandedTokens
             id => reply.ExpandedPolicies?.FirstOrDefault(policy => policy.ID == id),
             datacenter
         );
+        var elsewhere =
+            from policy in reply.ExpandedPolicies ?? []
+            where policy.Datacenters is [_, ..] && !policy.Datacenters.Contains(datacenter)
+            select policy.Name;
         return new RuleSets(reply.AgentAclDefaultPolicy == "allow").Get(sources).TryGet(out var rules, out error)
-            ? new Permissions(rules, token.AccessorID) { Token = token, Sources = sources }
+            ? new Permissions(rules, token.AccessorID)
+            {
+                Token = token,
+                Sources = sources,
+                PoliciesElsewhere = [.. elsewhere],
+            }
             : error;
     }
 }

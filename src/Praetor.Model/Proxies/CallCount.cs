@@ -82,6 +82,13 @@ public sealed partial record CallCount
     [WireField(OmitEmpty = true)]
     public IReadOnlyList<long>? Buckets { get; init; }
 
+    /// <summary>
+    /// Like <see cref="Buckets"/>, but on the finer <see cref="LatencyScale"/>, and without the requests that the
+    /// destination has rejected. Empty buckets at the end are omitted.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    public IReadOnlyList<long>? SuccessBuckets { get; init; }
+
     /// <summary>The sum of the times in <see cref="Buckets"/>.</summary>
     [WireField(OmitEmpty = true)]
     public long TotalMicroseconds { get; init; }
@@ -120,6 +127,8 @@ public sealed partial record CallCount
         && this is { RecentRequests: >= 0 and <= NumberMax, RecentSlowRequests: >= 0 and <= NumberMax }
         && (Service.Length > 0 || !IsInbound)
         && (Buckets is null || (Buckets.Count == BucketSeconds.Length && Buckets.All(it => it >= 0 && it <= NumberMax)))
+        && SuccessBuckets is null or { Count: <= LatencyScale.BucketCount }
+        && (SuccessBuckets ?? []).All(it => it >= 0 && it <= NumberMax)
         && Service.Length + Subset.Length + LinkedService.Length <= ProxyTraffic.NamesLengthMax
         && LastError.Length <= ErrorLengthMax;
 
@@ -127,6 +136,6 @@ public sealed partial record CallCount
     public long Size() =>
         (Service.Length + Subset.Length + LinkedService.Length)
         + (Outcome.Length + Failure.Length + LastError.Length)
-        + 4L * (Buckets?.Count ?? 0)
+        + 4L * ((Buckets?.Count ?? 0) + (SuccessBuckets?.Count ?? 0))
         + 96;
 }

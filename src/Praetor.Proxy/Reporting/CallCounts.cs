@@ -43,7 +43,14 @@ internal sealed class CallCounts
     /// <param name="wait">How long the client of an HTTP request waited. It is null for a TCP connection.</param>
     /// <param name="error">Why the proxy has failed the call; empty if it has not.</param>
     /// <param name="isSlow">Whether the request counts for <see cref="CallCount.RecentSlowRequests"/>.</param>
-    public void Count(CallSeries series, TimeSpan? wait = null, string error = "", bool isSlow = false)
+    /// <param name="isRejected">Whether the request is left out of <see cref="CallCount.SuccessBuckets"/>.</param>
+    public void Count(
+        CallSeries series,
+        TimeSpan? wait = null,
+        string error = "",
+        bool isSlow = false,
+        bool isRejected = false
+    )
     {
         if (!_counters.TryGetValue(series, out var counter))
         {
@@ -66,6 +73,10 @@ internal sealed class CallCounts
             var bucket = CallCount.BucketSeconds.AsSpan().BinarySearch(waited.TotalSeconds);
             Interlocked.Increment(ref counter.Buckets[bucket >= 0 ? bucket : ~bucket]);
             Interlocked.Add(ref counter.RecentTicks, waited.Ticks);
+            if (!isRejected)
+            {
+                Interlocked.Increment(ref counter.SuccessBuckets[LatencyScale.FindBucket(waited)]);
+            }
         }
 
         if (isSlow)
@@ -149,6 +160,7 @@ internal sealed class CallCounts
         public long RecentTicks;
         public long RecentSlow;
         public readonly long[] Buckets = new long[CallCount.BucketSeconds.Length];
+        public readonly long[] SuccessBuckets = new long[LatencyScale.BucketCount];
 
         // Null if the proxy has failed no call in this interval.
         public string? LastError;
@@ -190,6 +202,9 @@ internal sealed class CallCounts
                 SinceMilliseconds = _sinceMilliseconds.Value,
                 Total = _total,
                 Buckets = isTimed ? [.. Buckets] : null,
+                SuccessBuckets = isTimed
+                    ? SuccessBuckets[..(SuccessBuckets.AsSpan().LastIndexOfAnyExcept(0) + 1)]
+                    : null,
                 TotalMicroseconds = _totalMicroseconds,
                 Rate = recent / seconds,
                 Milliseconds = recent > 0 ? duration.TotalMilliseconds / recent : 0,

@@ -62,6 +62,13 @@ internal static class CallEndings
     public static bool IsSlow(HttpCall call, TimeSpan wait) =>
         wait > CallCount.SlowTimeMin && call.Route is { AllowsLongRequests: false };
 
+    /// <summary>
+    /// The source's proxy sees the denials and rate limits of the destination's proxy as ordinary responses. They are fast,
+    /// so they would make the service look faster than it is.
+    /// </summary>
+    public static bool IsRejected(HttpCall? call) =>
+        call is not null && TrafficReports.GetStatus(call) is 401 or 403 or 429;
+
     private static bool IsStream(HttpCall call) =>
         call.Context.Response.ContentLength is null && call.Duration - call.TimeToResponse >= StreamMin;
 

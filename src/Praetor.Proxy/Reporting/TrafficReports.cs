@@ -46,7 +46,13 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
             var call = traffic as HttpCall;
             var wait = call?.TimeToResponse ?? call?.Duration;
             var isSlow = call is not null && CallEndings.IsSlow(call, wait ?? default);
-            calls.Count(series, wait, CallEndings.DescribeError(traffic, outcome), isSlow);
+            calls.Count(
+                series,
+                wait,
+                CallEndings.DescribeError(traffic, outcome),
+                isSlow,
+                CallEndings.IsRejected(call)
+            );
         }
     }
 

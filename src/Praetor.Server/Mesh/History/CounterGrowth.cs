@@ -54,10 +54,18 @@ internal readonly record struct CounterGrowth(
     public long CountCalls(int column)
     {
         var (earlier, later) = Counts;
-        if (IsHttp && later is { Outcome: CallOutcomes.Passed, Buckets: { } buckets })
+        if (IsHttp && later.Outcome == CallOutcomes.Passed)
         {
-            var bucket = column - TrafficSeries.FirstBucket;
-            return bucket < 0 ? 0 : Math.Max(0, buckets[bucket] - (earlier.Buckets?[bucket] ?? 0));
+            return column switch
+            {
+                TrafficSeries.UntimedRequests => Math.Max(
+                    0,
+                    CountGrowth(earlier.Buckets, later.Buckets)
+                        - CountGrowth(earlier.SuccessBuckets, later.SuccessBuckets)
+                ),
+                < TrafficSeries.FirstBucket => 0,
+                _ => Math.Max(0, GetSuccesses(later, column) - GetSuccesses(earlier, column)),
+            };
         }
 
         var own = later.Outcome switch
@@ -68,4 +76,10 @@ internal readonly record struct CounterGrowth(
         };
         return column == own ? Calls : 0;
     }
+
+    private static long CountGrowth(IReadOnlyList<long>? earlier, IReadOnlyList<long>? later) =>
+        (later?.Sum() ?? 0) - (earlier?.Sum() ?? 0);
+
+    private static long GetSuccesses(CallCount count, int column) =>
+        count.SuccessBuckets?.ElementAtOrDefault(column - TrafficSeries.FirstBucket) ?? 0;
 }

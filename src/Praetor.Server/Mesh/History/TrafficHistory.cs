@@ -21,7 +21,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
     // Twice what one proxy can report. A service that invents names cannot take the room of other services.
     private const int SeriesOfServiceMax = 2 * ProxyTraffic.CountsMax;
 
-    // An hour of about 20,000 series, which is two ends of 10,000 pairs of services with steady traffic.
+    // An hour of about 20,000 series, which is two ends of 10,000 pairs of services, if their calls fill three buckets.
     private readonly long _bytesMax = Math.Min(
         60 * 1024 * 1024,
         MemoryShares.Ceilings.TrafficHistory.ToBytes(memoryBytes)
@@ -37,6 +37,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
     private long _cellBytes;
     private int _firstStep;
     private int _mergedUntilStep;
+    private int _unmergedUntilStep = TrafficWindow.StepsPerMinute;
     private int _sweptAtStep;
     private int _truncatedAtStep = -1;
 
@@ -214,6 +215,21 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
         _sweptAtStep = step;
         _firstStep = Math.Max(_firstStep, TrafficWindow.RoundDownToMinute(step - HourSteps));
 
+        // A window can begin within the first minute, so that minute is never merged. A minute that is merged already can
+        // only be dropped as a whole.
+        var nextMinute = TrafficWindow.RoundDownToMinute(_firstStep) + TrafficWindow.StepsPerMinute;
+        var isCut = _firstStep % TrafficWindow.StepsPerMinute > 0 && _firstStep >= _unmergedUntilStep;
+        if (isCut && _firstStep < _mergedUntilStep)
+        {
+            _firstStep = nextMinute;
+        }
+        else if (isCut)
+        {
+            _unmergedUntilStep = nextMinute;
+        }
+
+        var mergeFrom = Math.Max(_mergedUntilStep, _unmergedUntilStep);
+
         // The merge is a minute behind the windows, so that it cannot change the single steps of a running read.
         var mergeUntil = TrafficWindow.RoundDownToMinute(
             step - TrafficWindow.SingleSteps - TrafficWindow.StepsPerMinute
@@ -224,7 +240,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
             foreach (var (key, series) in ofDestination)
             {
                 _cellBytes -= series.Bytes;
-                series.MergeMinutes(_mergedUntilStep, mergeUntil);
+                series.MergeMinutes(mergeFrom, Math.Max(mergeFrom, mergeUntil));
                 series.DropBefore(_firstStep);
                 _cellBytes += series.Bytes;
                 if (TrafficWindow.ToStep(series.Reported.To) < _firstStep)

@@ -6,7 +6,7 @@ namespace Praetor.Server.Mesh.History;
 /// <summary>Sums the series of one destination to the samples of a response, one source at a time. Pure.</summary>
 internal sealed class TrafficSamples(TrafficWindow window)
 {
-    private static readonly int Columns = TrafficSeries.ColumnCount;
+    private const int Columns = TrafficSeries.ColumnCount;
 
     private readonly double[] _inbound = new double[window.IntervalCount * Columns];
     private readonly double[] _outbound = new double[window.IntervalCount * Columns];
@@ -81,7 +81,7 @@ internal sealed class TrafficSamples(TrafficWindow window)
 
     private sealed class Sum
     {
-        private readonly double[] _buckets = new double[CallCount.BucketSeconds.Length];
+        private readonly double[] _buckets = new double[LatencyScale.BucketCount];
         private double _calls;
         private double _failed;
         private double _denied;
@@ -91,9 +91,10 @@ internal sealed class TrafficSamples(TrafficWindow window)
         {
             var denied = inbound[TrafficSeries.Denied];
             var isTimedBySource = AddUp(outbound[TrafficSeries.FirstBucket..]) > 0;
+            var isHttpAtSource = isTimedBySource || outbound[TrafficSeries.UntimedRequests] > 0;
 
             // The source sees a denied TCP connection as a failure, and a denied request as a response.
-            var failedAtSource = outbound[TrafficSeries.Failed] - (isTimedBySource ? 0 : denied);
+            var failedAtSource = outbound[TrafficSeries.Failed] - (isHttpAtSource ? 0 : denied);
             _calls += Math.Max(AddUp(inbound), AddUp(outbound));
             _failed += Math.Max(inbound[TrafficSeries.Failed], failedAtSource);
             _denied += denied;
@@ -117,7 +118,7 @@ internal sealed class TrafficSamples(TrafficWindow window)
                 P99Milliseconds = EstimateMilliseconds(0.99),
             };
 
-        /// <summary>Interpolates within a bucket, as Prometheus's <c>histogram_quantile</c> does.</summary>
+        /// <summary>Returns the middle of the bucket that contains the quantile.</summary>
         private double EstimateMilliseconds(double quantile)
         {
             var rank = quantile * AddUp(_buckets);
@@ -126,21 +127,13 @@ internal sealed class TrafficSamples(TrafficWindow window)
                 return 0;
             }
 
-            var lower = 0.0;
-            for (var at = 0; at < _buckets.Length - 1; at++)
+            var (bucket, last) = (0, Array.FindLastIndex(_buckets, static it => it > 0));
+            for (; bucket < last && rank > _buckets[bucket]; bucket++)
             {
-                var upper = CallCount.BucketSeconds[at];
-                if (rank <= _buckets[at])
-                {
-                    return Math.Round(1000 * (lower + ((upper - lower) * rank / _buckets[at])), 2);
-                }
-
-                rank -= _buckets[at];
-                lower = upper;
+                rank -= _buckets[bucket];
             }
 
-            // The last bucket has no upper bound.
-            return 1000 * lower;
+            return Math.Round(LatencyScale.GetMilliseconds(bucket), 2);
         }
     }
 }

@@ -15,17 +15,18 @@ internal readonly record struct SeriesKey(string Source, string Subset, bool IsI
 /// </summary>
 internal sealed class TrafficSeries
 {
-    // The columns. Calls that have passed are in the column of their histogram bucket, or in Untimed for TCP.
+    // The columns. Successful HTTP requests are in the column of their bucket of LatencyScale. Other calls that have
+    // passed are in Untimed for TCP, and in UntimedRequests for HTTP.
     public const int Untimed = 0;
     public const int Failed = 1;
     public const int Denied = 2;
-    public const int FirstBucket = 3;
+    public const int UntimedRequests = 3;
+    public const int FirstBucket = 4;
+    public const int ColumnCount = FirstBucket + LatencyScale.BucketCount;
 
     // A list that doubles would waste up to half of the history's memory.
     private const int GrowthCells = 32;
     private const int CellBytes = 8;
-
-    public static readonly int ColumnCount = FirstBucket + CallCount.BucketSeconds.Length;
 
     // Sorted by position.
     private readonly List<Cell> _cells = [];

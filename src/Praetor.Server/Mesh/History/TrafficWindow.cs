@@ -1,8 +1,8 @@
 namespace Praetor.Server.Mesh.History;
 
 /// <summary>
-/// Divides the history into the intervals of a response: first whole minutes, and then single steps. Steps and seconds
-/// count from the start of the leader's term. Pure.
+/// Divides the history into the intervals of a response: first minutes, of which the oldest may be shorter, and then single
+/// steps. Steps and seconds count from the start of the leader's term. Pure.
 /// </summary>
 internal readonly struct TrafficWindow
 {
@@ -14,6 +14,7 @@ internal readonly struct TrafficWindow
     /// <summary>The last five minutes have single steps. An hour of steps would take four times the memory.</summary>
     public const int SingleSteps = 5 * StepsPerMinute;
 
+    private readonly int _first;
     private readonly int _firstSingle;
     private readonly int _minutes;
     private readonly int _end;
@@ -23,14 +24,15 @@ internal readonly struct TrafficWindow
     /// <param name="now">The current step.</param>
     public TrafficWindow(int first, int end, int now)
     {
+        _first = first;
         _firstSingle = Math.Max(first, RoundDownToMinute(now - SingleSteps));
-        _minutes = (_firstSingle - first) / StepsPerMinute;
+        _minutes = _firstSingle > first ? (_firstSingle - RoundDownToMinute(first)) / StepsPerMinute : 0;
         _end = Math.Max(end, _firstSingle);
     }
 
-    public int FirstStep => _firstSingle - (_minutes * StepsPerMinute);
-
     public int IntervalCount => _minutes + _end - _firstSingle;
+
+    private int FirstMinute => RoundDownToMinute(_first);
 
     public static int ToStep(double seconds) => (int)Math.Floor(seconds / StepSeconds);
 
@@ -39,16 +41,20 @@ internal readonly struct TrafficWindow
     /// <summary>Returns the index of the interval that contains the step, or null if there is none.</summary>
     public int? FindInterval(int step)
     {
-        if (step < FirstStep || step >= _end)
+        if (step < _first || step >= _end)
         {
             return null;
         }
 
-        return step < _firstSingle ? (step - FirstStep) / StepsPerMinute : _minutes + step - _firstSingle;
+        return step < _firstSingle ? (step - FirstMinute) / StepsPerMinute : _minutes + step - _firstSingle;
     }
 
     /// <summary>Returns the start of an interval in seconds, which is also the end of the previous interval.</summary>
     public long GetStart(int interval) =>
         (long)StepSeconds
-        * (interval < _minutes ? FirstStep + (interval * StepsPerMinute) : _firstSingle + interval - _minutes);
+        * (
+            interval < _minutes
+                ? Math.Max(_first, FirstMinute + (interval * StepsPerMinute))
+                : _firstSingle + interval - _minutes
+        );
 }

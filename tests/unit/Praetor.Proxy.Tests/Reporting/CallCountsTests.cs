@@ -29,6 +29,7 @@ public sealed class CallCountsTests
         var (first, last) = (reports[0][0], reports[^1][0]);
 
         Assert.Equal([0, 3, .. new long[9]], last.Buckets);
+        Assert.Equal([.. new long[LatencyScale.FindBucket(TimeSpan.FromMilliseconds(8))], 3], last.SuccessBuckets);
         Assert.Equal((24_000, first.SinceMilliseconds), (last.TotalMicroseconds, last.SinceMilliseconds));
     }
 

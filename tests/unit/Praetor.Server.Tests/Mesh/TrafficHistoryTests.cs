@@ -44,15 +44,62 @@ public sealed class TrafficHistoryTests
         Assert.Equal((traffic.KnownSince, 60, 10), (GetStart(samples[0]), samples[0].Seconds, samples[^1].Seconds));
     }
 
+    /// <summary>Bugs: denials made the service look faster, 1.3 s showed as 2.43 s, and the first minute disappeared.</summary>
     [Fact]
-    public void One_slow_call_in_ten_raises_the_high_percentiles_and_not_the_median()
+    public void Counted_traffic_keeps_its_calls_and_its_latencies_for_15_minutes()
     {
-        Run(60, () => _web.Count(ToApi, 5, 45, 0, 0, 0, 0, 5));
+        var batch = new SimulatedProxy("batch", _clock) { AreRequestsRejected = true };
+        _reporting.Add(batch);
+        var times = new long[LatencyScale.BucketCount];
+        times[LatencyScale.FindBucket(TimeSpan.FromMilliseconds(305))] = 9;
+        times[LatencyScale.FindBucket(TimeSpan.FromMilliseconds(1300))] = 1;
+        Run(20, static () => { });
+        Run(
+            90,
+            () =>
+            {
+                _web.Count(ToApi, 5, times);
+                _api.Count(FromWeb, 5, times);
+                _web.Count(ToApi with { Outcome = CallOutcomes.Failed }, 5, 1);
+                batch.Count(ToApi, 5, 40, 0);
+                _api.Count(FromWeb with { Service = "batch", Outcome = CallOutcomes.Denied }, 5, 40);
+            }
+        );
 
-        var last = ReadLast();
+        foreach (var pause in (int[])[30, 900])
+        {
+            Run(pause, static () => { });
+            var samples = (Read().Samples ?? []).Where(static it => it.Rate > 0).ToList();
+            Assert.Equal(18 * 51, samples.Sum(static it => it.Rate * it.Seconds), tolerance: 0.1);
+            Assert.Equal(18 * 40, samples.Sum(static it => it.DeniedRate * it.Seconds), tolerance: 0.1);
+            Assert.Equal(18, samples.Sum(static it => it.FailedRate * it.Seconds), tolerance: 0.1);
+            Assert.All(samples, static it => Assert.InRange(it.P50Milliseconds / 305, 0.75, 1.25));
+            Assert.All(samples, static it => Assert.InRange(it.P95Milliseconds / 1300, 0.75, 1.25));
+        }
+    }
 
-        Assert.Equal((2.78, 750, 950), (last.P50Milliseconds, last.P95Milliseconds, last.P99Milliseconds));
-        Assert.Equal("http", Read().Protocol);
+    [Fact]
+    public void Middle_of_a_bucket_is_within_a_fifth_of_every_time_from_1_ms_to_10_s()
+    {
+        for (var milliseconds = 1.0; milliseconds <= 10_000; milliseconds *= 1.003)
+        {
+            var bucket = LatencyScale.FindBucket(TimeSpan.FromMilliseconds(milliseconds));
+            Assert.InRange(LatencyScale.GetMilliseconds(bucket) / milliseconds, 0.8, 1.2);
+        }
+    }
+
+    [Fact]
+    public void First_minute_after_memory_pressure_is_kept_when_it_has_aged()
+    {
+        Run(130, () => _web.Count(ToApi, 5, 50));
+        _totals.History.Drop();
+        Run(40, () => _web.Count(ToApi, 5, 50));
+        var since = Read().KnownSince;
+
+        Run(900, () => _web.Count(ToApi, 5, 50));
+
+        Assert.Equal(since, Read().KnownSince);
+        Assert.All(Read().Samples ?? [], static it => Assert.Equal(10, it.Rate));
     }
 
     [Fact]
