@@ -73,11 +73,27 @@ public sealed class TrafficHistoryMemoryTests(ITestOutputHelper output)
         var samples = totals.History.Read(new() { Service = "service-7" }, permissions, TimeSpan.Zero).Samples ?? [];
         Assert.All(samples, static it => Assert.Equal(40, it.Rate));
         var seconds = samples.Sum(static it => it.Seconds);
-        var before = GC.GetTotalMemory(forceFullCollection: true);
+        var before = MeasureSettledHeap();
         totals.History.Drop();
-        var bytes = before - GC.GetTotalMemory(forceFullCollection: true);
+        var bytes = before - MeasureSettledHeap();
         GC.KeepAlive((totals, proxies, samples));
         output.WriteLine($"The history of {proxyCount} proxies covers {seconds} seconds in {bytes} bytes.");
         return (bytes, seconds);
+    }
+
+    /// <summary>
+    /// Array pools give up the buffers of earlier tests a few at a time, after each full collection. One forced collection
+    /// would count those buffers as part of the history.
+    /// </summary>
+    private static long MeasureSettledHeap()
+    {
+        var bytes = GC.GetTotalMemory(forceFullCollection: true);
+        long earlier;
+        do
+        {
+            earlier = bytes;
+            bytes = GC.GetTotalMemory(forceFullCollection: true);
+        } while (earlier - bytes > 4096);
+        return bytes;
     }
 }
