@@ -106,9 +106,10 @@ test('a read-only token is offered no change, and its deletion is reported', asy
 test('a login by OIDC returns to its page, and signing out destroys its token', async ({ page, clusters }) => {
   await logIn(page, clusters);
   await expect(page).toHaveURL(/dc1\/services\?filter=w$/);
-  expect(await page.evaluate(() => [localStorage.length, ...Object.keys(sessionStorage)])).toEqual([
+  expect(await page.evaluate(() => [localStorage.length, ...Object.keys(sessionStorage).sort()])).toEqual([
     0,
     'praetor.token',
+    'praetor.tokenHome',
   ]);
   expect(await loginCount(clusters)).toBe(1);
   await press(page, 'Signed in');
@@ -203,7 +204,11 @@ test('rules are completed and checked, and a change by someone else is shown', a
 
   await field(page, 'Description').fill('mine');
   await clusters.secured.put(target, { Name: 'jobs', Description: 'theirs' });
-  await expect(main(page)).toContainText('Saving overwrites that change');
+  await expect(main(page)).toContainText('changed this object while you were editing');
+  await press(page, 'Save');
+  await expect(card(page, 'What they changed').locator('ins')).toContainText(['theirs']);
+  expect(await clusters.secured.get(target)).toMatchObject({ Description: 'theirs' });
+  await expectAccessible(page);
   await press(page, 'Discard');
   await expect(field(page, 'Description')).toHaveValue('theirs');
   await remove(page, 'Policies');
@@ -275,16 +280,16 @@ test('text that is typed during a save is kept', async ({ page, clusters }) => {
   await expect.poll(() => clusters.secured.get(`/v1/acl/policy/${ID}`)).toMatchObject({ Description: 'one' });
   await expect(button(page, 'Save')).toBeEnabled();
   await expect(field(page, 'Description')).toHaveValue('one two');
-  await expect(main(page)).not.toContainText('Saving overwrites that change');
+  await expect(main(page)).not.toContainText('while you were editing');
   await remove(page, 'Policies');
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-test('deleting the token in use says whose it is', async ({ page, clusters }) => {
+test('the token in use cannot be deleted, because the servers would reject that', async ({ page, clusters }) => {
   const { AccessorID } = await clusters.secured.get<{ AccessorID: string }>('/v1/acl/token/self');
   await openSecured(page, clusters, `dc1/acls/tokens/${AccessorID}`);
-  await press(page, 'Delete');
-  await expect(page.getByRole('dialog')).toContainText('You are signed in with this token');
+  await expect(button(page, 'Clone')).toBeVisible();
+  await expect(button(page, 'Delete')).toHaveCount(0);
 });
 
 // The list is served by the test, because 10,000 writes would take most of the time of this file.

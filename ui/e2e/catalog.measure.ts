@@ -73,3 +73,19 @@ test('172,000 instances of 2,000 services on 17,200 nodes', async ({ page, clust
     load(page, `${secured.url}/ui/dc1/services?filter=10.2.3.4:9001`, 'app-1721'),
   );
 });
+
+test('2,000 services, 2,000 nodes and 50,000 keys', async ({ page, clusters }) => {
+  const { secured } = clusters;
+  const remove = await registerFleet(secured, 20_000, (n) => `app-${n % 2000}`);
+  await secured.putKeys(Array.from({ length: 50_000 }, (_, n) => [`fleet/app-${n % 2000}/setting-${n}`, 'x']));
+  await openSecured(page, clusters, 'dc1/overview');
+  for (const [section, text] of Object.entries({ services: 'app-0', nodes: 'host-0', kv: '50,002 keys' })) {
+    await report(section, () => load(page, `${secured.url}/ui/dc1/${section}`, text));
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.evaluate((theme) => Object.assign(document.documentElement.dataset, { theme }), colorScheme);
+      await page.screenshot({ path: `../artifacts/web-ui/screenshots/large-${section}-${colorScheme}.png` });
+    }
+  }
+  await secured.send('DELETE', '/v1/kv/fleet/?recurse');
+  await remove();
+});

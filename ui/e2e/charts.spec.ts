@@ -23,11 +23,11 @@ test('one slow call in ten shows in the 95th percentile and not in the median', 
   await page.goto(`http://${mesh.agent('mesh-2').address}:8500/ui/dc1/services/api`);
   const latency = chart(page, 'Latency');
   await withTraffic(mesh, '/sometimes-slow', async () => {
-    // The proxies add a little to the second, so the slow calls are in the bucket from 1 to 2.5 seconds.
+    // The slow calls take a second, and the proxies add a little.
     await expect(async () => {
       const [median, high] = await Promise.all(['p50', 'p95'].map((it) => readMilliseconds(legend(latency, it))));
-      expect(high).toBeGreaterThan(1000);
-      expect(high).toBeLessThanOrEqual(2500);
+      expect(high).toBeGreaterThan(750);
+      expect(high).toBeLessThanOrEqual(1250);
       expect(median).toBeLessThan(100);
     }).toPass({ timeout: 90_000, intervals: [500] });
     await expect(legend(chart(page, 'Failed and denied calls'), 'Failed')).toHaveText('0%');
@@ -48,6 +48,21 @@ test('one slow call in ten shows in the 95th percentile and not in the median', 
   await expect(legend(latency, 'Time')).toHaveText(/\d\d:/);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
+});
+
+test('denied calls have no latency', async ({ page, clusters: { mesh } }) => {
+  const intention = '/v1/connect/intentions/exact?source=web&destination=api';
+  await mesh.put(intention, { Action: 'deny' });
+  try {
+    await until('the call is denied', async () => (await callApi(mesh)) === 403);
+    await page.goto('services/api');
+    await withTraffic(mesh, '/', async () => {
+      await expect(legend(chart(page, 'Failed and denied calls'), 'Denied')).toHaveText('100%');
+      await expect(legend(chart(page, 'Latency'), 'p50')).toHaveText('–');
+    });
+  } finally {
+    await mesh.put(intention, { Action: 'allow' });
+  }
 });
 
 test('a service without charts says why, unless it is outside the mesh', async ({ page }) => {

@@ -29,7 +29,7 @@ test('the demo measures what its buttons cause', { tag: '@full' }, async ({ page
       ['100%', /^v2 served (9\d|100)% of/],
       ['Deny calls', /^The intention denied calls after [\d,]+ ms, [1-9]/],
       ['Allow calls', /^The intention allowed calls after/],
-      ['Break payments', /^The mesh failed over to payments-2 after/],
+      ['Break payments', /^Only payments-2 served the calls after/],
       ['Repair payments', /^The mesh called payments-1 again after/],
     ] as const) {
       await button(page, label).press('Enter');

@@ -14,6 +14,7 @@ const numbered = (count: number) =>
 async function confirm(page: Page, action: string) {
   await press(page.getByRole('dialog'), action);
   await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(page.getByRole('progressbar')).toHaveCount(0);
 }
 
 async function type(page: Page, text: string) {
@@ -29,8 +30,10 @@ async function save(page: Page) {
 
 async function undo(page: Page) {
   await press(page, 'Undo');
-  await expect(page.getByRole('button', { name: 'Undo' })).toBeHidden();
+  await expect(page.getByRole('log')).toContainText('The change was undone');
 }
+
+const skipped = (page: Page) => page.getByRole('textbox', { name: /^Skipped/ });
 
 async function downloaded(page: Page, button: string) {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
@@ -216,14 +219,79 @@ test('a move that is stopped or meets a change loses nothing, continues, and is 
   await expect(page.getByText('Stopped after 42 of 100 keys')).toBeVisible();
   expect(Object.values(await stored(clusters)).sort()).toEqual(Object.values(before).sort());
 
-  await expect(page.getByRole('button', { name: 'Move 58 keys' })).toBeEnabled();
-  await clusters.putKeys([['t/a/1099', 'changed']]);
-  await press(page, 'Move 58 keys');
-  await expect(page.getByText('their change was kept')).toBeVisible();
-  await confirm(page, 'Move 16 keys');
-  expect(await clusters.get('/v1/kv/t/?keys&separator=/')).toEqual(['t/b/']);
+  await clusters.putKeys([['t/a/1050', 'changed']]);
+  await press(page, 'Continue');
+  await expect(page.getByText('Moved 99 keys')).toBeVisible();
+  await expect(skipped(page)).toHaveValue('t/a/1050');
+  await expectAccessible(page);
   await undo(page);
-  expect(await stored(clusters)).toEqual({ ...before, 't/a/1099': 'changed' });
+  expect(await stored(clusters)).toEqual({ ...before, 't/a/1050': 'changed' });
+});
+
+test('an undo continues on another page, skips a new key, and keeps its value for download', async ({
+  page,
+  clusters,
+}) => {
+  await clusters.putKeys(numbered(300));
+  await page.goto('dc1/kv/t/a/');
+  await press(page, 'Delete');
+  await page.getByLabel('Type “300” to confirm').fill('300');
+  await confirm(page, 'Delete 300 keys');
+  await clusters.putKeys([['t/a/1001', 'new holder']]);
+  const left = Promise.withResolvers<void>();
+  await page.route('**/v1/txn*', (route) => left.promise.then(() => route.continue()));
+  await press(page, 'Undo');
+  await page.getByRole('link', { name: 'Timeline' }).click();
+  await expect(page.locator('h1')).toHaveText('Timeline');
+  left.resolve();
+
+  await expect(page.getByText('Restored 299 of 300 keys')).toBeVisible();
+  await expect(skipped(page)).toHaveValue('t/a/1001');
+  expect(await stored(clusters)).toEqual({ ...Object.fromEntries(numbered(300)), 't/a/1001': 'new holder' });
+  expect(JSON.parse(String(await downloaded(page, 'Download old values')))).toEqual([
+    { key: 't/a/1001', flags: 0, value: btoa('1') },
+  ]);
+  await press(page, 'Dismiss');
+  await confirm(page, 'Dismiss');
+  await expect(skipped(page)).toHaveCount(0);
+});
+
+test('a later change and another token leave the undo of an earlier change', async ({ page, clusters }) => {
+  await clusters.putKeys([['t/k', 'first']]);
+  await page.goto('dc1/kv/t/k/edit');
+  for (const text of ['second', 'third']) {
+    await type(page, text);
+    await save(page);
+  }
+  await page.getByRole('button', { name: 'token' }).click();
+  await page.getByLabel('Secret ID').fill('s3cret');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('1 earlier change')).toBeVisible();
+  for (const text of ['second', 'first']) {
+    await press(page, 'Undo');
+    await expect(editor(page)).toHaveText(text);
+  }
+});
+
+test('an import names the keys that have expired or are too large, and writes the others', async ({
+  page,
+  clusters,
+}) => {
+  const entries = [
+    { key: 't/large', value: btoa('x'.repeat(600_000)) },
+    { key: 't/old', value: '', expires_at: '2020-01-01T00:00:00Z' },
+    { key: 't/caf\uFFFD', value: btoa('x') },
+  ];
+  await page.goto('dc1/kv/t/');
+  await press(page, 'Import');
+  await choose(page, Buffer.from(JSON.stringify(entries)));
+  await expect(page.getByText('1 key whose expiry time has passed')).toBeVisible();
+  await confirm(page, 'Import 2 keys');
+  await expect(skipped(page)).toHaveValue('t/large');
+  expect(await stored(clusters)).toEqual({ 't/caf\uFFFD': 'x' });
+  await press(page, 'Delete');
+  await confirm(page, 'Delete 1 key');
+  expect(await stored(clusters)).toEqual({});
 });
 
 test('rows selected with the keyboard are copied, over existing keys only if asked', async ({ page, clusters }) => {
@@ -294,12 +362,9 @@ test('a deletion and its undo continue after lost responses, and no key is lost'
   await press(page, 'Delete');
   await page.getByLabel('Type “150” to confirm').fill('150');
   await cutNextWrite(page, 'after');
-  await press(page, 'Delete 150 keys');
-  await expect(page.getByText('64 keys may have changed')).toBeVisible();
-  await confirm(page, 'Delete 86 keys');
+  await confirm(page, 'Delete 150 keys');
+  await expect(page.getByText('Deleted 150 keys')).toBeVisible();
   await cutNextWrite(page, 'after');
-  await press(page, 'Undo');
-  await expect(page.getByText('Failed to fetch')).toBeVisible();
   await undo(page);
   expect(await stored(clusters)).toEqual(Object.fromEntries(numbered(150)));
 });
@@ -310,8 +375,6 @@ test('a move that was repeated after a lost request is undone once', async ({ pa
   await press(page, 'Move');
   await page.getByLabel('Destination').fill('t/b');
   await cutNextWrite(page, 'before');
-  await press(page, 'Move 2 keys');
-  await expect(page.getByText('Failed to fetch')).toBeVisible();
   await confirm(page, 'Move 2 keys');
   await expect(page.getByText('Moved 2 keys')).toBeVisible();
   await undo(page);
@@ -333,6 +396,7 @@ test('an edit stays through a new token and a lost response, and is undone', asy
   await press(page, 'Save');
   await expect(page.getByText('Failed to fetch')).toBeVisible();
   await confirm(page, 'Save');
+  await expect(page.getByText('did not confirm')).toHaveCount(0);
   await undo(page);
   expect(await stored(clusters)).toEqual({ 't/k': 'old' });
 });
@@ -350,16 +414,19 @@ test('the move of a large value that has changed leaves its destination alone', 
   expect((await stored(clusters))['t/b/k']?.slice(0, 10)).toBe('kept');
 });
 
-test('Escape does not hide how running work ends', async ({ page, clusters }) => {
+test('a deletion whose writes all fail says what may have changed, and can continue', { tag: '@full' }, async ({
+  page,
+  clusters,
+}) => {
   await clusters.putKeys(numbered(1));
   await page.goto('dc1/kv/t/a/');
-  await page.route('**/v1/txn*', async (route) => {
-    for (let count = 0; count < 3; count++) await page.keyboard.press('Escape');
-    await route.abort();
-  });
+  await page.route('**/v1/txn*', (route) => route.abort());
   await press(page, 'Delete');
   await press(page, 'Delete 1 key');
-  await expect(page.getByText('Failed to fetch')).toBeVisible();
+  await expect(page.getByText('t/a/1000 may have changed')).toBeVisible();
+  await page.unrouteAll();
+  await press(page, 'Continue');
+  await expect(page.getByText('Deleted t/a/1000')).toBeVisible();
 });
 
 test('a deep name and a long YAML value are shown within limits', async ({ page, clusters }) => {

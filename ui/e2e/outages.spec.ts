@@ -11,12 +11,38 @@ async function expectLostServer(page: Page, first: RegExp) {
     const more = findings.getByRole('button', { name: /more/ });
     if (await more.isVisible()) await more.press('Enter');
     expect(await findings.textContent()).toMatch(
-      /Server server-\d is lost: 2 of 3 .*one more failure will cause an outage/,
+      /Server server-\d is lost2 of 3 servers remain: one more failure will cause an outage/,
     );
   }).toPass();
 }
 
 // These tests kill agents, so they run after all others.
+
+test('a move of keys outlasts an election, and is undone', async ({ page, clusters }) => {
+  const entries = Array.from({ length: 200 }, (_, n): [string, string] => [`election/a/${1000 + n}`, `${n}`]);
+  await clusters.putKeys(entries);
+  const leader = await clusters.leader();
+  const list = () => clusters.get<string[]>('/v1/kv/election/?keys');
+  await page.goto('dc1/kv/election/a/');
+  await button(page, 'Move').press('Enter');
+  await page.getByLabel('Destination').fill('election/b');
+  let transactions = 0;
+  await page.route('**/v1/txn*', async (route) => {
+    if (++transactions === 2) process.kill(leader.pid, 'SIGSTOP');
+    await route.continue();
+  });
+  try {
+    await button(page, 'Move 200 keys').click();
+    await expect(page.getByText('Moved 200 keys')).toBeVisible();
+    expect((await clusters.leader()).name).not.toBe(leader.name);
+  } finally {
+    process.kill(leader.pid, 'SIGCONT');
+  }
+  expect(await list()).toEqual(entries.map(([key]) => key.replace('/a/', '/b/')));
+  await button(page, 'Undo').click();
+  await expect.poll(list).toEqual(entries.map(([key]) => key));
+  await clusters.send('DELETE', '/v1/kv/election/?recurse');
+});
 
 test('a datacenter whose servers are gone is shown as unreachable', async ({ page, clusters }) => {
   await page.goto('dc1/datacenters');
@@ -43,6 +69,7 @@ test('the web UI follows a killed leader, and names the outage before the lost s
   await expect(row(page, first.name)).toContainText('Unhealthy');
   await expect(row(page, 'Leader')).not.toContainText(first.name);
   await expect(card(page, 'Servers')).toContainText('Cannot tolerate any server failure');
+  await expect(card(page, 'Lost servers')).toContainText(`Server ${first.name} is lost`);
   await expect(connection(page)).toHaveText('Live');
   await link(page, 'Overview').press('Enter');
   await expectLostServer(page, /^cron is down/);

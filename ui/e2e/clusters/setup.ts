@@ -25,6 +25,18 @@ export default async function setup() {
   process.on('exit', stop);
 
   const servers = [1, 2, 3].map((host) => `${network}.${host}`);
+  const encrypt = randomBytes(32).toString('base64');
+  const secure = (tokens: object) => ({
+    server: true,
+    bootstrap_expect: 1,
+    encrypt,
+    acl: {
+      enabled: true,
+      default_policy: 'deny',
+      enable_token_replication: true,
+      tokens: { ...tokens, agent: managementSecret, dns: managementSecret },
+    },
+  });
   const clusters = new Clusters([
     ...[1, 2, 3].map((host) =>
       startAgent(`server-${host}`, host, { server: true, bootstrap_expect: 3, retry_join: servers }),
@@ -33,15 +45,11 @@ export default async function setup() {
     startAgent('dr-1', 5, { datacenter: 'dc2', server: true, bootstrap_expect: 1, retry_join_wan: servers }),
     startAgent('mesh-1', 21, { server: true, bootstrap_expect: 1, ports: { grpc: 8502 } }),
     startAgent('mesh-2', 22, { retry_join: [`${network}.21`], ports: { grpc: 8502 } }),
-    startAgent('secure-1', 6, {
-      server: true,
-      bootstrap_expect: 1,
-      encrypt: randomBytes(32).toString('base64'),
-      acl: {
-        enabled: true,
-        default_policy: 'deny',
-        tokens: { initial_management: managementSecret, agent: managementSecret, dns: managementSecret },
-      },
+    startAgent('secure-1', 6, secure({ initial_management: managementSecret })),
+    startAgent('secure-2', 7, {
+      ...secure({ replication: managementSecret }),
+      datacenter: 'dc2',
+      retry_join_wan: [`${network}.6`],
     }),
   ]);
   start('metrics', 'victoria-metrics', [

@@ -19,7 +19,6 @@ export const useText = defineMessages(
     'role-purpose': 'A role gives many tokens the same policies and identities.',
     'auth-method-purpose': 'An auth method creates tokens for users and workloads of another system.',
     'binding-rule-purpose': 'A binding rule says which logins get which permissions.',
-    ownToken: 'You are signed in with this token.',
     'token-deletion': 'Every request with this token will be rejected. This cannot be undone.',
     'policy-deletion':
       'Tokens and roles that use this policy lose its rules, including its deny rules. This cannot be undone.',
@@ -43,7 +42,8 @@ export const useText = defineMessages(
     discard: 'Discard changes',
     delete: 'Delete',
     leave: 'Leave this page and lose your changes?',
-    changedMeanwhile: 'Someone changed this object while you were editing. Saving overwrites that change.',
+    changedMeanwhile:
+      'Someone changed this object while you were editing. You will see their change before anything is overwritten.',
     readOnly: 'Changes need a token with the permission acl:write.',
     builtIn: 'Built in',
     none: 'None',
@@ -110,6 +110,8 @@ export const useText = defineMessages(
     whoCanRead: 'Who can read this key',
     checkTokens: 'Check all tokens',
     nobodyCanRead: 'No token can read it.',
+    deletedMeanwhile: 'Someone deleted this object while you were editing. Copy what you need from the form.',
+    reason: (english: string, _hasRule: boolean) => english,
   },
   {
     accessControl: '访问控制',
@@ -128,7 +130,6 @@ export const useText = defineMessages(
     'role-purpose': '角色为多个令牌赋予相同的策略和身份。',
     'auth-method-purpose': '认证方法为其他系统的用户和工作负载创建令牌。',
     'binding-rule-purpose': '绑定规则决定哪些登录获得哪些权限。',
-    ownToken: '当前登录使用的正是此令牌。',
     'token-deletion': '使用此令牌的请求都将被拒绝。此操作无法撤销。',
     'policy-deletion': '关联的令牌和角色将失去其规则，包括拒绝规则。此操作无法撤销。',
     'role-deletion': '关联的令牌将失去其策略和身份。此操作无法撤销。',
@@ -150,7 +151,7 @@ export const useText = defineMessages(
     discard: '放弃修改',
     delete: '删除',
     leave: '离开此页面并放弃修改？',
-    changedMeanwhile: '开始编辑后此对象已被修改，保存将覆盖该修改。',
+    changedMeanwhile: '在你编辑期间，其他人更改了此对象。覆盖之前会先显示对方的更改。',
     readOnly: '修改需要具有 acl:write 权限的令牌。',
     builtIn: '内置',
     none: '无',
@@ -217,5 +218,8 @@ export const useText = defineMessages(
     whoCanRead: '谁有权读取此键',
     checkTokens: '检查所有令牌',
     nobodyCanRead: '没有令牌可以读取它。',
+    deletedMeanwhile: '在你编辑期间，其他人删除了此对象。请从表单中复制所需内容。',
+    reason: (_english, hasRule) =>
+      hasRule ? '结果由下方标记的规则决定。' : '该令牌在此数据中心没有匹配的规则，结果由默认策略决定。',
   },
 );

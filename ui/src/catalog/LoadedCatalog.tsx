@@ -2,7 +2,8 @@ import type { ReactNode } from 'react';
 import { settings } from '../api/settings';
 import { sumCounts } from '../health/health';
 import type { Live } from '../live/follow';
-import { Loaded, NothingVisible } from '../live/Loaded';
+import { Loaded } from '../live/Loaded';
+import { NothingVisible } from '../live/UnlessHidden';
 import { type Summary, toCounts } from './summary';
 
 /**
@@ -11,5 +12,5 @@ import { type Summary, toCounts } from './summary';
  */
 export function LoadedCatalog({ live, children }: { live: Live<Summary>; children: (summary: Summary) => ReactNode }) {
   const isHidden = settings.AclsEnabled && live.data && sumCounts(toCounts(live.data.NodeCounts)) === 0;
-  return isHidden ? <NothingVisible /> : <Loaded live={live}>{children}</Loaded>;
+  return isHidden ? <NothingVisible resources={['node', 'service']} /> : <Loaded live={live}>{children}</Loaded>;
 }

@@ -1,5 +1,6 @@
 import type uPlot from 'uplot';
 import { formatTime } from '../i18n/format';
+import { groupMarks, type MarkGroup } from './marks';
 
 /** A canvas cannot use CSS variables. These colours are distinguishable in both the light and the dark theme. */
 const colours = { blue: '#3b8fd9', orange: '#e08a1e', green: '#2fa57a', red: '#e5505b', purple: '#9a6fd8' };
@@ -51,7 +52,7 @@ export function buildOptions(element: HTMLElement, timeLabel: string, read: () =
       y: { range: (_plot, _min, max) => [0, Math.min(max * 1.1 || 1, read().valueMax ?? Number.POSITIVE_INFINITY)] },
     },
     axes: [
-      { ...axis, size: 24, space: 48, values: (_, ticks) => formatTicks(ticks) },
+      { ...axis, size: 24, space: 64, values: (_, ticks) => formatTicks(ticks) },
       { ...axis, size: (_, texts) => measureAxis(texts), values: (_, ticks) => ticks.map(format) },
     ],
     series: [
@@ -71,7 +72,12 @@ export function buildOptions(element: HTMLElement, timeLabel: string, read: () =
     ],
     hooks: {
       init: [(plot) => plot.over.append(markLayer)],
-      draw: [(plot) => markLayer.replaceChildren(...(read().marks ?? []).map((mark) => buildMark(plot, mark)))],
+      draw: [
+        (plot) =>
+          markLayer.replaceChildren(
+            ...groupMarks(read().marks ?? [], (time) => plot.valToPos(time, 'x')).map(buildMark),
+          ),
+      ],
     },
   };
 }
@@ -98,12 +104,14 @@ function listLonePoints(plot: uPlot, series: number) {
   return [...values.keys()].filter((at) => isMeasured(at) && !isMeasured(at - 1) && !isMeasured(at + 1));
 }
 
-function buildMark(plot: uPlot, { time, label, tone }: Mark) {
-  const mark = document.createElement('i');
-  mark.className = `chart-mark ${tone}`;
-  mark.title = `${formatSeconds(time)} ${label}`;
-  mark.style.left = `${plot.valToPos(time, 'x')}px`;
-  return mark;
+function buildMark({ left, marks }: MarkGroup) {
+  const element = document.createElement('i');
+  const tones = marks.map(({ tone }) => tone);
+  element.className = `chart-mark ${['critical', 'warning'].find((tone) => tones.includes(tone)) ?? tones[0]}`;
+  element.title = marks.map(({ time, label }) => `${formatSeconds(time)} ${label}`).join('\n');
+  element.style.left = `${left}px`;
+  if (marks.length > 1) element.dataset.count = String(marks.length);
+  return element;
 }
 
 /** The legend has the value at the selected time, or else the latest. */

@@ -2,6 +2,7 @@ import './coordinates.css';
 import { Card } from '../design/Card';
 import { formatMilliseconds } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
+import { UnlessHidden } from '../live/UnlessHidden';
 import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
 import { useText } from './messages';
@@ -12,14 +13,20 @@ import { usePositions } from './usePositions';
 const farthestMax = 7;
 
 /** The times from each server to the other servers and to the nodes that are farthest from them. */
-export function RoundTripMap({ dc, serverNames }: { dc: string; serverNames: string[] }) {
+export function RoundTripMap({ dc, serverNames }: { dc: string; serverNames?: string[] }) {
   const t = useText();
   return (
     <Card title={t.title} aside={t.farthest}>
       <Loaded live={usePositions(dc)}>
         {(positions) => {
+          if (!serverNames) return <p className="padded muted">{t.noServers}</p>;
           const servers = positions.filter(({ Node }) => serverNames.includes(Node));
-          if (servers.length === 0 || positions.length < 2) return <p className="padded muted">{t.none}</p>;
+          if (servers.length === 0 || positions.length < 2)
+            return (
+              <UnlessHidden isSmall>
+                <p className="padded muted">{t.none}</p>
+              </UnlessHidden>
+            );
           return (
             <Matrix dc={dc} servers={servers} others={positions.filter((position) => !servers.includes(position))} />
           );

@@ -21,7 +21,7 @@ export function DemoBar() {
   return (
     <section className="demo card padded" aria-label={t.demo}>
       <div>
-        <h2>{demo.experiment ? formatResult(demo.experiment, t) : t.invitation}</h2>
+        <h2>{demo.experiment ? formatResult(demo.experiment, demo.allowed, t) : t.invitation}</h2>
         <div className="row muted small">
           <Condition demo={demo} />
           {demo.servers.map(({ name, role }) => (
@@ -37,11 +37,16 @@ export function DemoBar() {
   );
 }
 
-function formatResult({ action, milliseconds, calls, failed, catalogCalls, canaryCalls }: Experiment, t: Text) {
+function formatResult(
+  { action, milliseconds, calls, failed, catalogCalls, canaryCalls }: Experiment,
+  isAllowed: boolean,
+  t: Text,
+) {
   const failures = t.failures(formatNumber(failed), formatNumber(calls));
   if (action.startsWith('canary/'))
     return t.result(t.canaryResult(formatShare(canaryCalls / (catalogCalls || 1)), catalogCalls), failures);
   if (action === 'servers/start') return t.result(t.restarted, failures);
+  if (milliseconds === null && !isAllowed && action.startsWith('payments/')) return t.result(t.noPayments, failures);
   if (milliseconds === null) return t.result(t.measuring, failures);
   const effects: Record<string, (time: string) => string> = {
     'servers/kill': t.elected,
@@ -68,7 +73,11 @@ function Condition({ demo }: { demo: Demo }) {
   const last = countVisits(demo.calls).at(-1);
   if (last?.count && !last.hasFailed) return <span className="badge passing">{t.works}</span>;
   if (!demo.allowed) return <span className="badge critical">{t.failsByIntention}</span>;
-  if (demo.broken) return <span className="badge critical">{t.failsByPayments}</span>;
+  const paymentsFail = demo.calls.some(
+    (it) => it.service === 'payments' && it.second === last?.second && it.status !== 200,
+  );
+  if (demo.broken && paymentsFail) return <span className="badge critical">{t.failsByPayments}</span>;
+  if (last?.hasFailed) return <span className="badge critical">{t.fails}</span>;
   return <span className="badge warning">{t.waiting}</span>;
 }
 

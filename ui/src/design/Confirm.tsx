@@ -12,6 +12,8 @@ interface Props {
   isWide?: boolean;
   /** A word that the user must type to confirm a highly destructive action. */
   word?: string;
+  /** An error is no longer shown when this changes, for example because the user has chosen another file. */
+  input?: unknown;
   /** The dialog closes when this succeeds, and shows the error when it throws. */
   onConfirm: () => Promise<unknown>;
   onClose: () => void;
@@ -25,6 +27,7 @@ export function Confirm({
   isDisabled,
   isWide,
   word,
+  input,
   onConfirm,
   onClose,
   children,
@@ -32,14 +35,14 @@ export function Confirm({
   const t = useText();
   const [typed, setTyped] = useState('');
   const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<unknown>();
+  const [failure, setFailure] = useState<{ error: unknown; input: unknown }>();
 
   function submit(event: SyntheticEvent) {
     event.preventDefault();
     setBusy(true);
-    setError(undefined);
+    setFailure(undefined);
     onConfirm()
-      .then(onClose, setError)
+      .then(onClose, (error) => setFailure({ error, input }))
       .finally(() => setBusy(false));
   }
 
@@ -58,7 +61,7 @@ export function Confirm({
             />
           </label>
         )}
-        {error !== undefined && <ActionError error={error} />}
+        {failure && failure.input === input && <ActionError error={failure.error} />}
         <footer className="row">
           <button type="button" className="button" disabled={isBusy} onClick={onClose}>
             {t.cancel}

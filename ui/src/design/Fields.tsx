@@ -1,4 +1,6 @@
 import { type ComponentProps, useId } from 'react';
+import { useText } from './messages';
+import { isDuration } from './syntax';
 
 interface Props {
   label: string;
@@ -6,13 +8,15 @@ interface Props {
   onChange: (value: string) => void;
 }
 
+/** A `fault` replaces the hint, and keeps the form from being submitted. */
 export function TextField({
   label,
   value = '',
   onChange,
   hint,
+  fault,
   ...input
-}: Props & { hint?: string } & Omit<ComponentProps<'input'>, keyof Props>) {
+}: Props & { hint?: string; fault?: string } & Omit<ComponentProps<'input'>, keyof Props>) {
   const id = useId();
   return (
     <div className="field">
@@ -20,20 +24,29 @@ export function TextField({
       <input
         {...input}
         id={id}
-        aria-describedby={hint && `${id}-hint`}
+        ref={(element) => element?.setCustomValidity(fault ?? '')}
+        aria-invalid={Boolean(fault)}
+        aria-describedby={(fault || hint) && `${id}-hint`}
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}
         value={value}
         onChange={(event) => onChange(event.target.value)}
       />
-      {hint && (
-        <p id={`${id}-hint`} className="muted small">
-          {hint}
+      {(fault || hint) && (
+        <p id={`${id}-hint`} className={fault ? 'notice small critical' : 'muted small'}>
+          {fault || hint}
         </p>
       )}
     </div>
   );
+}
+
+/** An empty field is valid. */
+export function DurationField(field: ComponentProps<typeof TextField>) {
+  const t = useText();
+  const fault = field.value && !isDuration(field.value) ? t.badDuration : undefined;
+  return <TextField {...field} fault={fault} onChange={(value) => field.onChange(value.trim())} />;
 }
 
 export function ChoiceField({

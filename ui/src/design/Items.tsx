@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { UnlessHidden } from '../live/UnlessHidden';
 import { useText } from './messages';
 
 interface Props<T> {
@@ -16,7 +17,12 @@ const step = 50;
 export function Items<T>({ items, getKey, first, empty, children }: Props<T>) {
   const t = useText();
   const [count, setCount] = useState(first);
-  if (items.length === 0) return <p className="padded muted">{empty}</p>;
+  if (items.length === 0)
+    return (
+      <UnlessHidden isSmall>
+        <p className="padded muted">{empty}</p>
+      </UnlessHidden>
+    );
   return (
     <ul className="items">
       {items.slice(0, count).map((item) => (

@@ -1,3 +1,4 @@
+import { signOuts } from '../api/token';
 import { createStore, useStore } from '../state/store';
 
 const shownMax = 3;
@@ -5,6 +6,8 @@ const shownMilliseconds = 6000;
 
 const toasts = createStore<{ id: number; text: string; tone: string }[]>([]);
 let lastId = 0;
+
+signOuts.subscribe(() => toasts.set([]));
 
 /** Reports the outcome of an action for a few seconds. */
 export function toast(text: string, tone: 'passing' | 'critical' = 'passing') {

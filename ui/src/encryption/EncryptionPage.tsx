@@ -1,4 +1,6 @@
+import { useCallback } from 'react';
 import { formatError } from '../api/ApiError';
+import { requestJson } from '../api/client';
 import { settings } from '../api/settings';
 import { Card } from '../design/Card';
 import { Items } from '../design/Items';
@@ -7,7 +9,8 @@ import type { State } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { formatDate } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
-import { useOnce } from '../live/useOnce';
+import { useLive } from '../live/useLive';
+import { useResponse } from '../live/useResponse';
 import { meshPath } from '../mesh/meshPath';
 import { Link } from '../routing/Link';
 import { useText } from './messages';
@@ -30,6 +33,15 @@ interface AgentStatus {
 /** Enough to tell keys apart, and of no use to someone who sees the screen. */
 const shownKeyLength = 6;
 
+/** Each status request makes the servers test each other's ports. */
+const statusPollSeconds = 15;
+
+/** Every agent must respond to this request, so it is repeated only after a failure. */
+const readKeyrings = (isLocal = false) =>
+  requestJson<Keyring[]>('GET', '/v1/operator/keyring', { query: { 'local-only': isLocal && 'true' } }).catch(
+    (error) => (/keyring is empty/i.test(formatError(error)) ? [] : Promise.reject(error)),
+  );
+
 export function EncryptionPage() {
   return (
     <Page title={useText().title} question={{ http: '/v1/operator/keyring' }}>
@@ -41,33 +53,34 @@ export function EncryptionPage() {
 
 function GossipKeys() {
   const t = useText();
-  const live = useOnce<Keyring[]>('/v1/operator/keyring');
+  const all = useResponse(readKeyrings);
+  // One silent member or datacenter fails the request for all pools.
+  const hasFailed = all.error !== undefined;
+  const local = useResponse(useCallback(async () => (hasFailed ? readKeyrings(true) : null), [hasFailed]));
+  const isPartial = hasFailed && Boolean(local.data);
   const formatPool = (ring: Keyring) => (ring.WAN ? 'WAN' : `LAN ${ring.Datacenter}`);
   return (
     <Card title={t.keys}>
-      {/keyring is empty/i.test(formatError(live.error)) ? (
-        <p className="padded muted">{t.noKeys}</p>
-      ) : (
-        <Loaded live={live}>
-          {(rings) => (
-            <Items items={rings} getKey={formatPool} first={30} empty={t.noKeys}>
-              {(ring) =>
-                Object.entries(ring.Keys ?? {}).map(([key, count]) => (
-                  <div key={key} className="row">
-                    <h3>{formatPool(ring)}</h3>
-                    <code>{key.slice(0, shownKeyLength)}…</code>
-                    <StateBadge
-                      state={count === ring.NumNodes ? 'passing' : 'warning'}
-                      label={t.installed(count, ring.NumNodes)}
-                    />
-                    <span className="muted">{t.primary(ring.PrimaryKeys?.[key] ?? 0)}</span>
-                  </div>
-                ))
-              }
-            </Items>
-          )}
-        </Loaded>
-      )}
+      {isPartial && <p className="notice warning">{t.onlyLocal(settings.LocalDatacenter, formatError(all.error))}</p>}
+      <Loaded live={isPartial ? local : all}>
+        {(rings) => (
+          <Items items={rings} getKey={formatPool} first={30} empty={t.noKeys}>
+            {(ring) =>
+              Object.entries(ring.Keys ?? {}).map(([key, count]) => (
+                <div key={key} className="row">
+                  <h3>{formatPool(ring)}</h3>
+                  <code>{key.slice(0, shownKeyLength)}…</code>
+                  <StateBadge
+                    state={count === ring.NumNodes ? 'passing' : 'warning'}
+                    label={t.installed(count, ring.NumNodes)}
+                  />
+                  <span className="muted">{t.primary(ring.PrimaryKeys?.[key] ?? 0)}</span>
+                </div>
+              ))
+            }
+          </Items>
+        )}
+      </Loaded>
     </Card>
   );
 }
@@ -76,7 +89,7 @@ function Certificates() {
   const t = useText();
   return (
     <Card title={t.certificates} aside={t.formatCertificateScope(settings.LocalDatacenter)}>
-      <Loaded live={useOnce<{ Agents: AgentStatus[] }>('/v1/praetor/status')}>
+      <Loaded live={useLive<{ Agents: AgentStatus[] }>('/v1/praetor/status', {}, statusPollSeconds)}>
         {({ Agents }) =>
           Agents.every(({ Report }) => Report && !Report.Certificates?.length) ? (
             <p className="padded muted">

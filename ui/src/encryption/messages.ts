@@ -13,6 +13,8 @@ export const useText = defineMessages(
     meshCertificates: 'Show the certificates of the service mesh',
     noCertificate: 'No certificate',
     validUntil: (date: string) => `Valid until ${date}`,
+    onlyLocal: (dc: string, reason: string) =>
+      `Only the LAN pool of ${dc} is shown. Another pool did not respond completely: ${reason}`,
   },
   {
     title: '加密',
@@ -26,5 +28,6 @@ export const useText = defineMessages(
     meshCertificates: '查看服务网格的证书',
     noCertificate: '没有证书',
     validUntil: (date) => `有效期至 ${date}`,
+    onlyLocal: (dc, reason) => `仅显示 ${dc} 的 LAN 池。其他池未完整响应：${reason}`,
   },
 );

@@ -35,9 +35,16 @@ export function EventsPage() {
                 <div className="stack tight">
                   <div className="row">
                     <h2>{Name}</h2>
-                    <Tags tags={[NodeFilter, ServiceFilter, TagFilter].filter(Boolean)} />
+                    <Tags
+                      tags={[
+                        NodeFilter && t.node(NodeFilter),
+                        ServiceFilter && t.service(ServiceFilter),
+                        TagFilter && t.tag(TagFilter),
+                      ].filter(Boolean)}
+                    />
                     <code className="muted">{ID}</code>
                   </div>
+                  {Payload && decodeText(Payload) === undefined && <p className="muted small">{t.binary}</p>}
                   {Payload && <pre>{decodeText(Payload) ?? Payload}</pre>}
                 </div>
               )}

@@ -2,7 +2,7 @@ import '../kv/editor/editor.css';
 import { useCallback, useState } from 'react';
 import { Dialog } from '../design/Dialog';
 import { Diff } from '../kv/editor/Diff';
-import type { Content } from '../kv/store/entry';
+import { type Content, isSameContent } from '../kv/store/entry';
 import { Loaded } from '../live/Loaded';
 import { useResponse } from '../live/useResponse';
 import { Author, describeSubject } from './EventRow';
@@ -29,6 +29,9 @@ export default function ChangeDialog({ dc, event, onClose }: { dc: string; event
         {({ before, after }) => (
           <>
             <Diff title={t[event.Action]} before={before} after={after ?? { value: '', flags: before?.flags ?? '0' }} />
+            {event.Kind === 'key' && before && after && isSameContent(before, after) && (
+              <p className="muted">{t.onlyOtherFields}</p>
+            )}
             {Restore && before && (
               <footer className="row">
                 <button type="button" className="button primary" onClick={() => setContent(before)}>

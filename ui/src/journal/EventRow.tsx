@@ -46,6 +46,11 @@ export function EventRow({ dc, event, isRelated, onOpen, children }: Props) {
       </div>
       <div className="row">
         {!isObservation(event) && <Author event={event} />}
+        {event.Kind === 'key' && !event.HasValues && (event.Action === 'updated' || event.Action === 'deleted') && (
+          <span className="muted small" title={t.valueNotKeptAdvice}>
+            {t.valueNotKept}
+          </span>
+        )}
         {event.HasValues && (
           <button type="button" className="button small" onClick={onOpen}>
             {t.showChange}

@@ -1,6 +1,7 @@
 import { Settings2 } from 'lucide-react';
 import { useCallback, useState } from 'react';
 import { request, requestJson } from '../api/client';
+import { formatVersion, useOverwriteGuard } from '../conflicts/useOverwriteGuard';
 import { Confirm } from '../design/Confirm';
 import { Loaded } from '../live/Loaded';
 import { refresh } from '../live/queries';
@@ -45,7 +46,13 @@ function PrefixesDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
   const t = useText();
   const stored = useResponse(useCallback(() => readForm(dc), [dc]));
   const [draft, setDraft] = useState(stored.data);
-  function save() {
+  const guard = useOverwriteGuard();
+  async function save() {
+    guard.check({
+      base: formatVersion(stored.data),
+      theirs: formatVersion(await readForm(dc)),
+      mine: formatVersion(draft),
+    });
     const json = {
       Keep: [...(draft?.keepsAll ? [''] : []), ...splitLines(draft?.keep)],
       Except: splitLines(draft?.except),
@@ -83,6 +90,7 @@ function PrefixesDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
           </>
         )}
       </Loaded>
+      {guard.notice}
     </Confirm>
   );
 }

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { request } from '../api/client';
 import { Confirm } from '../design/Confirm';
-import { encodeName } from '../kv/store/names';
+import { encodeName, fitsInPath, foldersIn } from '../kv/store/names';
 import { refresh } from '../live/queries';
 import { journalPath } from './journal';
 import { useText } from './messages';
@@ -35,8 +35,11 @@ export function WithKeyHistory({ children, ...keys }: Props & { children: ReactN
   );
 }
 
-function PurgeButton({ dc, name, recurse }: Props) {
+function PurgeButton({ dc, ...keys }: Props) {
   const t = useText();
+  // A name such as `a//b` cannot be part of the request's path, so the dialog offers the nearest folder that can.
+  const name = fitsInPath(keys.name) ? keys.name : (foldersIn(keys.name).findLast(fitsInPath) ?? '');
+  const recurse = keys.recurse || name !== keys.name;
   const [isOpen, setOpen] = useState(false);
   const purge = () =>
     request('DELETE', `${journalPath}/kv/${encodeName(name)}`, { query: { dc, recurse } }).then(refresh);

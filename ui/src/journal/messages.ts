@@ -66,7 +66,6 @@ export const useText = defineMessages(
     restoreTitle: (name: string) => `Restore ${name}?`,
     restore: 'Restore',
     fromPresent: 'Difference from the current version',
-    changedMeanwhile: 'Someone else has changed the entry. Nothing was written.',
     notKept: 'Old values of this key are not kept',
     purge: 'Purge',
     purgeTitle: (name: string) => `Purge the old values of ${name}?`,
@@ -82,6 +81,11 @@ export const useText = defineMessages(
     longestDecides:
       'The longest matching prefix applies. Old values of keys that are no longer included are deleted immediately.',
     save: 'Save',
+    restoredDone: (name: string) => `${name} is restored.`,
+    valueNotKept: 'Values not kept',
+    valueNotKeptAdvice: 'The servers keep old values only for the keys that “Old values” selects.',
+    onlyOtherFields:
+      'The write may have changed the expiry time or the lock of the key. The history does not keep these.',
   },
   {
     timeline: '时间线',
@@ -147,7 +151,6 @@ export const useText = defineMessages(
     restoreTitle: (name) => `恢复 ${name}？`,
     restore: '恢复',
     fromPresent: '与当前版本的差异',
-    changedMeanwhile: '该条目已被他人修改，未写入任何内容。',
     notKept: '未保留此键的旧值',
     purge: '清除旧值',
     purgeTitle: (name) => `清除 ${name} 的旧值？`,
@@ -160,5 +163,9 @@ export const useText = defineMessages(
     except: '排除这些前缀',
     longestDecides: '以最长的匹配前缀为准。不再包含的旧值会立即清除。',
     save: '保存',
+    restoredDone: (name) => `${name} 已恢复。`,
+    valueNotKept: '未保留值',
+    valueNotKeptAdvice: '服务器仅为“旧值”中选定的键保留旧值。',
+    onlyOtherFields: '此次写入可能更改了键的过期时间或锁，历史记录不保留这些信息。',
   },
 );

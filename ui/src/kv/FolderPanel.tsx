@@ -5,6 +5,7 @@ import { Copyable } from '../design/Copyable';
 import { Empty } from '../design/Empty';
 import { type Column, Table } from '../design/Table';
 import { formatNumber } from '../i18n/format';
+import { UnlessHidden } from '../live/UnlessHidden';
 import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
 import { positional, quote } from '../snippets/snippets';
@@ -31,20 +32,25 @@ export function FolderPanel({ dc, keys, folder }: { dc: string; keys: string[]; 
   if (rows.some((row) => row.count))
     columns.push({ id: 'keys', title: t.keys, width: 110, cell: ({ count }) => count && formatNumber(count) });
   return (
-    <Card title={t.keyCount(inside.length)} aside={inside.length > 0 && <Actions dc={dc} names={[folder]} />}>
+    <Card
+      title={rows.length > 0 ? t.keyCount(inside.length - Number(inside[0] === folder)) : t.contents}
+      aside={inside.length > 0 && <Actions dc={dc} names={[folder]} />}
+    >
       {rows.length > 0 ? (
         <div className="kv-contents">
           <Table label={t.contents} rows={rows} columns={columns} getKey={(row) => row.name} />
         </div>
       ) : (
-        <Empty icon={FolderOpen} title={t.empty}>
-          <p>{t.emptyAdvice}</p>
-          <Copyable
-            text={['praetor', 'kv', 'put', '-datacenter', dc, ...positional(`${folder}greeting`, 'hello')]
-              .map(quote)
-              .join(' ')}
-          />
-        </Empty>
+        <UnlessHidden>
+          <Empty icon={FolderOpen} title={t.empty}>
+            <p>{t.emptyAdvice}</p>
+            <Copyable
+              text={['praetor', 'kv', 'put', '-datacenter', dc, ...positional(`${folder}greeting`, 'hello')]
+                .map(quote)
+                .join(' ')}
+            />
+          </Empty>
+        </UnlessHidden>
       )}
       {inside[0] === folder && (
         <p className="padded small">

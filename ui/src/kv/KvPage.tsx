@@ -9,7 +9,6 @@ import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
 import { ActionDialog, pendingAction } from './actions/ActionDialog';
-import { UndoBar } from './actions/UndoBar';
 import { LiveChanges } from './changes/LiveChanges';
 import { FolderPanel } from './FolderPanel';
 import { useText } from './messages';
@@ -57,7 +56,6 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
       actions={actions}
       question={fitsInPath(name) ? { http } : undefined}
     >
-      <UndoBar dc={dc} />
       <Loaded live={live.data === null || keepsEditor ? { ...live, data: keys } : live}>
         {() => (
           <div className={`kv-panels shows-${view}`}>

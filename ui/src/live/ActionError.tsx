@@ -1,4 +1,4 @@
-import { classifyFailure, formatError, Interruption } from '../api/ApiError';
+import { classifyFailure, formatError, Interruption, isUnknownToken } from '../api/ApiError';
 import { useText } from './messages';
 
 /** Why an action failed, and what to do about it. */
@@ -13,7 +13,7 @@ export function ActionError({ error }: { error: unknown }) {
   const failure = classifyFailure(error);
   return (
     <div className="notice critical" role="alert">
-      <strong>{t[failure]}</strong> {t[`${failure}Advice`]}
+      <strong>{t[failure]}</strong> {isUnknownToken(error) ? t.unknownToken : t[`${failure}Advice`]}
       <p className="mono">{formatError(error)}</p>
     </div>
   );

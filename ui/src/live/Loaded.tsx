@@ -1,11 +1,12 @@
 import { CloudOff, KeyRound, SearchX } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { classifyFailure, formatError } from '../api/ApiError';
+import { classifyFailure, formatError, isUnknownToken } from '../api/ApiError';
 import { Empty } from '../design/Empty';
 import { openTokenDialog } from '../signin/session';
 import type { Live } from './follow';
 import { useText } from './messages';
 import { refresh } from './queries';
+import { formatPermissions, ShownResponse, UnlessHidden } from './UnlessHidden';
 
 interface Props<T> {
   live: Live<T>;
@@ -17,14 +18,21 @@ interface Props<T> {
 /** Shows the result of a query. Until there is a result, it shows a loading indicator or the error. */
 export function Loaded<T>({ live, missing, children }: Props<T>) {
   const t = useText();
-  if (live.data === null && live.isFiltered) return <NothingVisible />;
-  if (live.data === null) return missing ?? <Empty icon={SearchX} title={t.missing} />;
   if (live.data === undefined) return live.error ? <Failed error={live.error} /> : <Loading />;
+  const isEmpty = live.data === null || (Array.isArray(live.data) && live.data.length === 0);
   return (
-    <>
-      {live.isFiltered && <p className="notice">{t.filtered}</p>}
-      {children(live.data)}
-    </>
+    <ShownResponse value={live}>
+      {live.isFiltered && !isEmpty && (
+        <p className="notice">
+          {t.filtered} {live.needs && t.needs(formatPermissions(live.needs.resources))}
+        </p>
+      )}
+      {live.data === null ? (
+        <UnlessHidden>{missing ?? <Empty icon={SearchX} title={t.missing} />}</UnlessHidden>
+      ) : (
+        children(live.data)
+      )}
+    </ShownResponse>
   );
 }
 
@@ -36,25 +44,12 @@ export function Loading() {
   );
 }
 
-/** Shown when ACLs may have hidden all results, so that the user does not assume that nothing exists or fails. */
-export function NothingVisible() {
-  const t = useText();
-  return (
-    <Empty icon={KeyRound} title={t.nothingVisible}>
-      <p>{t.nothingVisibleAdvice}</p>
-      <button type="button" className="button primary" onClick={openTokenDialog}>
-        {t.enterToken}
-      </button>
-    </Empty>
-  );
-}
-
 export function Failed({ error }: { error: unknown }) {
   const t = useText();
   const failure = classifyFailure(error);
   return (
     <Empty icon={failure === 'denied' ? KeyRound : CloudOff} title={t[failure]}>
-      <p>{t[`${failure}Advice`]}</p>
+      <p>{isUnknownToken(error) ? t.unknownToken : t[`${failure}Advice`]}</p>
       <pre>{formatError(error)}</pre>
       {failure === 'denied' ? (
         <button type="button" className="button primary" onClick={openTokenDialog}>

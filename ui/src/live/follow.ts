@@ -1,6 +1,7 @@
 import { classifyFailure, ProxyError } from '../api/ApiError';
 import { request } from '../api/client';
 import type { Store } from '../state/store';
+import { findNeeds, type Needs } from './needs';
 import { nextIndex, pauseAfterFailures, pauseAfterResponse } from './pacing';
 
 export interface Live<T> {
@@ -14,6 +15,7 @@ export interface Live<T> {
   isStale?: boolean;
   /** ACLs filtered entries out of the response. */
   isFiltered?: boolean;
+  needs?: Needs;
 }
 
 const waitSeconds = 45; // With the agent's jitter, below the timeouts that haproxy (50 s) and nginx (60 s) come with.
@@ -31,7 +33,7 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
       if (stop.aborted) return;
       const { text, isStale, isFiltered } = reply;
       if (text !== previous?.text || isStale !== previous.isStale || isFiltered !== previous.isFiltered)
-        state.set({ data: JSON.parse(text), isStale, isFiltered });
+        state.set({ data: JSON.parse(text), isStale, isFiltered, needs: findNeeds(url) });
       previous = reply;
       failures = 0;
       // The end of an election does not wake a blocking query, so poll while the response is stale.
@@ -42,7 +44,7 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
       if (stop.aborted) return;
       // A proxy may time out a blocking query. The retry does not block, so it shows whether there is a real error.
       const isWaitEnded = index > 0 && error instanceof ProxyError && error.status === 504;
-      if (!isWaitEnded) state.set({ data: classifyFailure(error) === 'denied' ? undefined : state.get().data, error });
+      if (!isWaitEnded) state.set(classifyFailure(error) === 'denied' ? { error } : { ...state.get(), error });
       previous = undefined;
       index = 0;
       await pause(pauseAfterFailures(++failures));

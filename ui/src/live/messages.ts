@@ -8,8 +8,6 @@ export const useText = defineMessages(
     enterToken: 'Enter a token',
     filtered: 'Some entries are hidden because your token may not read them.',
     nothingVisible: 'Nothing here is visible to you',
-    nothingVisibleAdvice:
-      'Your ACL token needs node:read to see a node. To see a service instance, it also needs service:read.',
     connection: 'Connection',
     connecting: 'Connecting',
     live: 'Live',
@@ -34,6 +32,8 @@ export const useText = defineMessages(
     leaderless: (dc: string) => `${dc} has no leader`,
     leaderlessSince: (dc: string, time: string) => `${dc} has had no leader since ${time}`,
     lastKnown: 'Pages show the last known state.',
+    needs: (permissions: string) => `To see all entries, your token needs ${permissions} on all names.`,
+    unknownToken: 'The servers do not know your token. It may have expired. Sign in again.',
   },
   {
     loading: '加载中…',
@@ -42,7 +42,6 @@ export const useText = defineMessages(
     enterToken: '输入令牌',
     filtered: '部分条目因令牌没有读取权限而被隐藏。',
     nothingVisible: '此处没有你可以查看的内容',
-    nothingVisibleAdvice: '查看节点需要 node:read 权限，查看实例还需要 service:read 权限。',
     connection: '连接',
     connecting: '连接中',
     live: '实时',
@@ -64,5 +63,7 @@ export const useText = defineMessages(
     leaderless: (dc) => `${dc} 没有领导者`,
     leaderlessSince: (dc, time) => `${dc} 自 ${time} 起没有领导者`,
     lastKnown: '页面显示的是最后已知的状态。',
+    needs: (permissions) => `要查看全部条目，令牌需要对所有名称具有 ${permissions} 权限。`,
+    unknownToken: '服务器不认识你的令牌，它可能已过期。请重新登录。',
   },
 );

@@ -17,7 +17,7 @@ class LiveQuery {
   private running?: AbortController;
 
   constructor(
-    private readonly url: string,
+    readonly url: string,
     private readonly pollSeconds: number,
   ) {
     this.state.subscribe(publishOutdated);
@@ -61,8 +61,12 @@ export function liveQuery(url: string, pollSeconds: number): LiveQuery {
   return query;
 }
 
-/** Restarts every active query immediately. */
+/** Counts the calls of `refresh`. */
+export const refreshes = createStore(0);
+
+/** Restarts every active query immediately, and retries every failed request of `useResponse`. */
 export function refresh() {
+  refreshes.set(refreshes.get() + 1);
   for (const query of queries.values()) {
     query.stop();
     query.reconcile();
@@ -75,7 +79,9 @@ function dropUnread() {
 }
 
 function publishOutdated() {
-  const shown = [...queries.values()].filter((query) => query.readers > 0).map((query) => query.state.get());
+  // The token may be read from another datacenter than the page's data.
+  const isOfPage = (query: LiveQuery) => query.readers > 0 && !query.url.startsWith('/v1/acl/token/self');
+  const shown = [...queries.values()].filter(isOfPage).map((query) => query.state.get());
   isOutdated.set(shown.some((live) => live.data !== undefined && (live.error || live.isStale)));
 }
 

@@ -3,6 +3,7 @@ import { token } from '../api/token';
 import { useStore } from '../state/store';
 import type { Live } from './follow';
 import { pauseAfterFailures } from './pacing';
+import { refreshes } from './queries';
 
 /**
  * Calls `ask`, and calls it again after a failure or when `ask`, `revision` or the token changes. The last result is
@@ -16,6 +17,8 @@ export function useResponse<T>(ask: () => Promise<T | null>, revision?: unknown)
     let isWanted = true;
     let retry: ReturnType<typeof setTimeout> | undefined;
     function attempt(failures: number) {
+      clearTimeout(retry);
+      retry = undefined;
       ask().then(
         (data) => isWanted && setReply({ data }),
         (error) => {
@@ -26,7 +29,9 @@ export function useResponse<T>(ask: () => Promise<T | null>, revision?: unknown)
       );
     }
     attempt(0);
+    const unsubscribe = refreshes.subscribe(() => retry !== undefined && attempt(0));
     return () => {
+      unsubscribe();
       isWanted = false;
       clearTimeout(retry);
     };

@@ -9,6 +9,7 @@ import type { CatalogNode } from '../catalog/types';
 import { Confirm } from '../design/Confirm';
 import { Items } from '../design/Items';
 import { toast } from '../design/Toasts';
+import { KeySample } from '../kv/actions/KeySample';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
 import { Link } from '../routing/Link';
@@ -41,7 +42,7 @@ export function Sessions({ dc, node, search = '' }: { dc: string; node?: Catalog
     .map((session) => ({ ...session, keys: held.get(session.ID)?.map(({ Key }) => Key) ?? [] }))
     .filter(({ ID, Name, Node, keys }) => matches(search, [ID, Name, Node, ...keys]))
     .sort((a, b) => b.keys.length - a.keys.length);
-  const [chosen, setChosen] = useState<Session>();
+  const [chosen, setChosen] = useState<Session & { keys: string[] }>();
 
   async function invalidate({ ID, Name }: Session) {
     await request('PUT', path`/v1/session/destroy/${ID}`, { query: { dc } });
@@ -76,6 +77,8 @@ export function Sessions({ dc, node, search = '' }: { dc: string; node?: Catalog
           onClose={() => setChosen(undefined)}
         >
           <p>{chosen.Behavior === 'delete' ? t.deletesKeys : t.releasesKeys}</p>
+          <KeySample entries={chosen.keys.map((key) => ({ key }))} />
+          {chosen.LockDelay > 0 && <p>{t.delaysLocks(chosen.LockDelay / 1e9)}</p>}
           <pre>{chosen.ID}</pre>
         </Confirm>
       )}

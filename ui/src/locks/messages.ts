@@ -17,6 +17,8 @@ export const useText = defineMessages(
     invalidated: (name: string) => `The session ${name} is invalidated.`,
     releasesKeys: 'Every lock that this session holds is released. The keys stay.',
     deletesKeys: 'Every key that this session has locked is deleted.',
+    delaysLocks: (seconds: number) =>
+      `Nobody can lock these keys again for ${seconds} seconds, which is the lock delay.`,
   },
   {
     title: '锁与会话',
@@ -34,5 +36,6 @@ export const useText = defineMessages(
     invalidated: (name) => `会话 ${name} 已作废。`,
     releasesKeys: '此会话持有的所有锁将被释放，键会保留。',
     deletesKeys: '此会话锁定的所有键将被删除。',
+    delaysLocks: (seconds) => `在 ${seconds} 秒的锁延迟内，任何人都无法再次锁定这些键。`,
   },
 );

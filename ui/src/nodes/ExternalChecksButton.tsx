@@ -1,6 +1,7 @@
 import { Settings2 } from 'lucide-react';
 import { useCallback, useState } from 'react';
 import { request, requestJson } from '../api/client';
+import { useOverwriteGuard } from '../conflicts/useOverwriteGuard';
 import { Card } from '../design/Card';
 import { Confirm } from '../design/Confirm';
 import { Items } from '../design/Items';
@@ -33,9 +34,20 @@ export function ExternalChecksButton({ dc }: { dc: string }) {
 
 function NetworksDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
   const t = useText();
-  const stored = useResponse(useCallback(() => requestJson<Report>('GET', target, { query: { dc } }), [dc]));
+  const read = useCallback(() => requestJson<Report>('GET', target, { query: { dc } }), [dc]);
+  const stored = useResponse(read);
   const [draft, setDraft] = useState<string>();
-  const save = () => request('PUT', target, { query: { dc }, json: { Networks: draft?.match(/[^\s,]+/g) ?? [] } });
+  const guard = useOverwriteGuard();
+  async function save() {
+    const Networks = draft?.match(/[^\s,]+/g) ?? [];
+    const format = (networks?: string[] | null) => (networks ?? []).map((it) => `${it}\n`).join('');
+    guard.check({
+      base: format(stored.data?.Networks),
+      theirs: format((await read()).Networks),
+      mine: format(Networks),
+    });
+    await request('PUT', target, { query: { dc }, json: { Networks } });
+  }
   return (
     <Confirm
       title={t.externalChecks}
@@ -79,6 +91,7 @@ function NetworksDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
           </>
         )}
       </Loaded>
+      {guard.notice}
     </Confirm>
   );
 }

@@ -14,6 +14,7 @@ import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatAddress } from '../i18n/format';
 import { useLeader } from '../live/Connection';
+import { UnlessHidden } from '../live/UnlessHidden';
 import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
@@ -41,9 +42,11 @@ export function NodesPage({ dc }: { dc: string }) {
           count > 0 ? (
             <NodeList dc={dc} nodes={Nodes} />
           ) : (
-            <Empty icon={Server} title={t.noNodes}>
-              {t.howToJoin}
-            </Empty>
+            <UnlessHidden>
+              <Empty icon={Server} title={t.noNodes}>
+                {t.howToJoin}
+              </Empty>
+            </UnlessHidden>
           )
         }
       </LoadedCatalog>

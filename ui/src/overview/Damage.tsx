@@ -15,7 +15,7 @@ import { useSelf } from '../signin/session';
 import { Dismiss } from './Dismiss';
 import { buildFindingPath, type Finding } from './findings';
 import { useText } from './messages';
-import { useFindings } from './useFindings';
+import { useFindings, useReportedFindings } from './useFindings';
 
 /** Only the first findings show when their check began to fail, because each one needs a request. */
 const shownFirst = 5;
@@ -47,6 +47,22 @@ export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
         <CircleCheck />
         <h2>{settings.AclsEnabled ? <NoVisibleProblems /> : t.noAttention}</h2>
       </div>
+    )
+  );
+}
+
+/** Autopilot removes a failed server from every other list. This list keeps it until it returns or is dismissed. */
+export function LostServers({ dc }: { dc: string }) {
+  const t = useText();
+  const findings = useReportedFindings(dc, undefined, useLeader(dc).data === '').data ?? [];
+  const lost = findings.filter(({ Kind }) => Kind === 'server-lost');
+  return (
+    lost.length > 0 && (
+      <section className="card damage" aria-label={t.lostServers}>
+        <Items items={lost} getKey={buildKey} first={lost.length} empty="">
+          {(finding) => <Line dc={dc} finding={finding} isDated={false} />}
+        </Items>
+      </section>
     )
   );
 }
@@ -140,7 +156,7 @@ export function formatTitle(finding: Finding, t: ReturnType<typeof useText>): st
     'node-down': t.nodeDown(name),
     'calls-degraded': t.callsDegraded(name),
     'calls-failed-last': t.callsFailedLast(name),
-    'server-lost': t.serverLost(name, share),
+    'server-lost': t.serverLost(name),
     'service-degraded': t.serviceDegraded(name, share),
     'sidecars-degraded': t.sidecarsDegraded(name, share),
     'node-warns': t.nodeWarns(name),

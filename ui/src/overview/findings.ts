@@ -56,9 +56,12 @@ const severities = ['critical', 'warning', 'note'];
 export function merged(ofDatacenter: Finding[], status: ClusterStatus | null | undefined): Finding[] {
   const isAlone = status && Math.max(status.Voters, status.VotersExpected) <= 1;
   const hidesQuorum = isAlone || ofDatacenter.some(({ Kind }) => Kind === 'server-lost');
-  const ofServers = (status?.Findings ?? []).filter(
-    ({ Kind }) => serverKinds.includes(Kind) && !(Kind === 'quorum' && hidesQuorum),
-  );
+  // The closed ports of a failed node are no reason to look at a firewall.
+  const failed = ofDatacenter.filter(({ Kind }) => Kind === 'server-lost' || Kind === 'node-down');
+  const isImplied = ({ Kind, Problem }: Finding) =>
+    (Kind === 'quorum' && hidesQuorum) ||
+    (Kind === 'port' && failed.some(({ Node }) => Problem.startsWith(`${Node} `)));
+  const ofServers = (status?.Findings ?? []).filter((it) => serverKinds.includes(it.Kind) && !isImplied(it));
   const rank = ({ Kind, Severity }: Finding) => (Kind === 'split-brain' ? -1 : severities.indexOf(Severity));
   const ranked = [
     ...ofDatacenter.map((finding, at) => ({ finding, rank: Math.min(...ofDatacenter.slice(at).map(rank)) })),

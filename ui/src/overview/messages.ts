@@ -29,7 +29,7 @@ export const useText = defineMessages(
       'Dismiss this finding if the loss was intended. It then disappears for all users, and from praetor status.',
     proxyCertificate: (name: string) => `The certificate of a sidecar of ${name} has expired`,
     serviceLost: (name: string) => `${name} lost its last instance`,
-    serverLost: (name: string, share: string) => `Server ${name} is lost: ${share} servers remain`,
+    serverLost: (name: string) => `Server ${name} is lost`,
     sidecarsDown: (name: string, share: string) => `The sidecars of ${name} are down: ${share} passing`,
     sidecarsDegraded: (name: string, share: string) => `Sidecars of ${name} are failing: ${share} passing`,
     callsDegraded: (name: string) => `${name}: some calls fail`,
@@ -50,6 +50,7 @@ export const useText = defineMessages(
     nodeLeft: (name: string) => `Node ${name} left and has not returned`,
     nodeWarns: (name: string) => `Node ${name} has a warning`,
     inMaintenance: (name: string, share: string) => `${name} is in maintenance${share && `: ${share} passing`}`,
+    lostServers: 'Lost servers',
   },
   {
     title: '概览',
@@ -77,7 +78,7 @@ export const useText = defineMessages(
     dismissAdvice: '如果这是有意下线，可以忽略此问题。此后所有用户和 praetor status 都不再显示它。',
     proxyCertificate: (name) => `${name} 的边车证书已过期`,
     serviceLost: (name) => `${name} 失去了最后一个实例`,
-    serverLost: (name, share) => `服务器 ${name} 已失联：剩余 ${share} 台服务器`,
+    serverLost: (name) => `服务器 ${name} 已失联`,
     sidecarsDown: (name, share) => `${name} 的边车不可用：${share} 正常`,
     sidecarsDegraded: (name, share) => `${name} 的边车部分异常：${share} 正常`,
     callsDegraded: (name) => `${name}：部分调用失败`,
@@ -97,5 +98,6 @@ export const useText = defineMessages(
     nodeLeft: (name) => `节点 ${name} 已离开且尚未返回`,
     nodeWarns: (name) => `节点 ${name} 有警告`,
     inMaintenance: (name, share) => `${name} 维护中${share && `：${share} 正常`}`,
+    lostServers: '失联的服务器',
   },
 );

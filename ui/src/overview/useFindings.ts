@@ -15,7 +15,7 @@ import { useText } from './messages';
 const statusPollSeconds = 15;
 
 /** Only the leader has the reports of agents and proxies. A large catalog, or one of unknown size, is polled rarely. */
-function useReportedFindings(dc: string, summary: Summary | undefined, isLeaderless: boolean) {
+export function useReportedFindings(dc: string, summary: Summary | undefined, isLeaderless: boolean) {
   const seconds = summary && sumCounts(toCounts(summary.InstanceCounts)) <= 1000 ? 2 : 10;
   return useLive<Finding[]>('/v1/praetor/findings', { dc, stale: isLeaderless }, seconds);
 }

@@ -1,5 +1,6 @@
-import { Archive, Boxes, FileText, Globe, type LucideIcon, Server } from 'lucide-react';
+import { Archive, Boxes, FileText, Globe, type LucideIcon, Server, ShieldCheck } from 'lucide-react';
 import { useMemo } from 'react';
+import { useText as useAclText } from '../acl/messages';
 import { useDatacenters } from '../datacenters/useDatacenters';
 import { useLive } from '../live/useLive';
 import { paths } from '../routing/paths';
@@ -18,8 +19,11 @@ export interface Destination {
 /** The names are read each time the palette opens, which is rarely open for longer than this. */
 const pollSeconds = 60;
 
+const aclLists = ['tokens', 'policies', 'roles', 'auth-methods'] as const;
+
 export function useDestinations(dc: string) {
   const t = useText();
+  const acl = useAclText();
   const snapshots = useSnapshotText().title;
   const services = useLive<Record<string, unknown>>('/v1/catalog/services', { dc }, pollSeconds);
   const nodes = useLive<{ Node: string; Address: string }[]>('/v1/catalog/nodes', { dc }, pollSeconds);
@@ -31,6 +35,9 @@ export function useDestinations(dc: string) {
         named([t[id]], { kind: 'page', icon, buildPath: (dc) => paths.section(dc, id) }),
       ),
       ...named([snapshots], { kind: 'page', icon: Archive, buildPath: (dc) => paths.section(dc, 'servers') }),
+      ...aclLists.flatMap((list) =>
+        named([acl[list]], { kind: 'page', icon: ShieldCheck, buildPath: (dc) => paths.aclList(dc, list) }),
+      ),
       ...named(Object.keys(services.data ?? {}), { kind: 'service', icon: Boxes, buildPath: paths.service }),
       ...(nodes.data ?? []).flatMap(({ Node, Address }) =>
         named([Node], { address: Address, kind: 'node', icon: Server, buildPath: paths.node }),
@@ -42,7 +49,7 @@ export function useDestinations(dc: string) {
       }),
       ...named(keys.data, { kind: 'key', icon: FileText, buildPath: paths.key }),
     ],
-    [t, snapshots, services.data, nodes.data, keys.data, datacenters.data],
+    [t, acl, snapshots, services.data, nodes.data, keys.data, datacenters.data],
   );
   const sources = [services, nodes, keys];
   return {

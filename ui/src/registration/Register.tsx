@@ -1,17 +1,17 @@
 import { Plus } from 'lucide-react';
 import { useId, useState } from 'react';
 import { Interruption } from '../api/ApiError';
-import { request } from '../api/client';
 import { settings } from '../api/settings';
-import { path } from '../api/url';
+import { serversService } from '../catalog/instances';
 import { useSummary } from '../catalog/summary';
-import type { NodeDump, Service } from '../catalog/types';
+import type { Service } from '../catalog/types';
 import { TextField } from '../design/Fields';
+import { isHost } from '../design/syntax';
 import { toast } from '../design/Toasts';
 import { navigate } from '../routing/location';
 import { paths } from '../routing/paths';
 import { ConfirmChange } from './ConfirmChange';
-import { registerInstance } from './changes';
+import { nameExternalNode, readNode, registerInstance } from './changes';
 import { useText } from './messages';
 
 const blank = { name: '', address: '', port: '', tags: '', node: '', token: '' };
@@ -41,7 +41,7 @@ function RegisterDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
     onChange: (value: string) => setForm({ ...form, [name]: value }),
   });
   const service = toService(form);
-  const Node = form.node.trim() || `external-${service.Address.replace(/\W/g, '-')}`;
+  const Node = form.node.trim() || nameExternalNode(service.Address);
   const nodes = useSummary(dc, { nodes: 50 }, form.node).data?.Nodes ?? [];
   const known = nodes.find(({ Name }) => Name === Node);
   const subject = { dc, node: { Node }, service, checks: [] };
@@ -67,8 +67,17 @@ function RegisterDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
       onConfirm={apply}
       onClose={onClose}
     >
-      <TextField {...field('name')} required />
-      <TextField {...field('address')} required={!known} />
+      <TextField
+        {...field('name')}
+        required
+        pattern=".*\S.*"
+        fault={service.Service.toLowerCase() === serversService ? t.reservedName : undefined}
+      />
+      <TextField
+        {...field('address')}
+        required={!known}
+        fault={service.Address && !isHost(service.Address) ? t.badAddress : undefined}
+      />
       <TextField {...field('port')} required type="number" min={1} max={65535} />
       <TextField {...field('tags')} />
       <TextField {...field('node')} list={listId} hint={known?.HasAgent ? undefined : t.nodeHint} />
@@ -96,11 +105,6 @@ const toService = ({ name, address, port, tags }: typeof blank): Service => ({
   Tags: tags.split(/[\s,，]+/).filter(Boolean),
   Meta: null,
 });
-
-async function readNode(dc: string, name: string): Promise<NodeDump | null> {
-  const response = await request('GET', path`/v1/internal/ui/node/${name}`, { query: { dc }, accept: [404] });
-  return response.ok ? response.json() : null;
-}
 
 const buildCommand = ({ ID, Service, Address, Port, Tags }: Service) => [
   'services',

@@ -1,9 +1,10 @@
 import { formatError } from '../api/ApiError';
 import { request } from '../api/client';
 import { settings } from '../api/settings';
+import { token } from '../api/token';
 import { path, type Query } from '../api/url';
 import { hasAgent, hasLiveAgent } from '../catalog/instances';
-import type { CatalogNode, Check, Service } from '../catalog/types';
+import type { CatalogNode, Check, NodeDump, Service } from '../catalog/types';
 import { maintenanceCheckId } from '../health/health';
 import { fitsInPath } from '../kv/store/names';
 
@@ -41,9 +42,22 @@ export async function setMaintenance(subject: Subject, isEnabled: boolean, Reaso
 export async function deregisterInstance(subject: Required<Subject>) {
   const ServiceID = subject.service.ID;
   if (await tryThisAgent(subject, path`/v1/agent/service/deregister/${ServiceID}`, {})) return;
-  return hasLiveAgent(subject.checks)
-    ? sendCommand(subject, 'deregister')
-    : writeCatalog(subject, 'deregister', { ServiceID });
+  if (hasLiveAgent(subject.checks)) return sendCommand(subject, 'deregister');
+  await writeCatalog(subject, 'deregister', { ServiceID });
+  if (subject.node.Node !== nameExternalNode(subject.service.Address)) return;
+  // The web UI has created this node only to hold its instances.
+  const node = await readNode(subject.dc, subject.node.Node, true);
+  if (node && !node.Services?.length && !node.Checks?.length) await writeCatalog(subject, 'deregister', {});
+}
+
+export const nameExternalNode = (address: string) => `external-${address.replace(/\W/g, '-')}`;
+
+/** With `mustBeWhole`, a node also counts as missing if ACLs hide some of its instances. */
+export async function readNode(dc: string, name: string, mustBeWhole = false): Promise<NodeDump | null> {
+  const response = await request('GET', path`/v1/internal/ui/node/${name}`, { query: { dc }, accept: [404] });
+  const isPartial =
+    response.headers.get('X-Consul-Results-Filtered-By-ACLs') === 'true' || (settings.AclsEnabled && !token.get());
+  return response.ok && !(mustBeWhole && isPartial) ? response.json() : null;
 }
 
 export const setWeights = (subject: Required<Subject>, Weights: Service['Weights']) =>

@@ -49,6 +49,9 @@ export const useText = defineMessages(
     runOn: (node: string) => `Run this on ${node}:`,
     runIn: (dc: string) => `Run this on any node of ${dc}:`,
     editWeights: (node: string) => `Change “weights” in the definition of the service on ${node}, and run there:`,
+    reservedName: 'This name is reserved for the servers.',
+    badAddress: 'Enter an IP address or a host name, without a port or a scheme.',
+    gone: (name: string) => `${name} is no longer registered.`,
   },
   {
     instanceOn: (id, node) => `${node} 上的 ${id}`,
@@ -92,5 +95,8 @@ export const useText = defineMessages(
     runOn: (node) => `请在 ${node} 上运行：`,
     runIn: (dc) => `请在 ${dc} 的任一节点上运行：`,
     editWeights: (node) => `请修改 ${node} 上服务定义中的“weights”，然后在该节点运行：`,
+    reservedName: '此名称保留给服务器使用。',
+    badAddress: '请输入 IP 地址或主机名，不要包含端口或协议。',
+    gone: (name) => `${name} 已不再注册。`,
   },
 );

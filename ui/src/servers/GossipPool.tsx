@@ -5,6 +5,7 @@ import { Properties } from '../design/Properties';
 import { StateBadge } from '../health/StateBadge';
 import { formatNumber } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
+import { useLacking } from '../live/useLacking';
 import { useLive } from '../live/useLive';
 import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
@@ -21,7 +22,9 @@ export function GossipPool({ dc }: { dc: string }) {
     {},
     1,
   );
-  const members = useLive<{ Name: string; Addr: string; Status: number }[]>('/v1/agent/members', {}, 5).data;
+  const listed = useLive<{ Name: string; Addr: string; Status: number }[]>('/v1/agent/members', {}, 5);
+  const members = listed.data;
+  const isPartial = Boolean(useLacking(listed.needs, 'read').lacking?.length) || listed.isFiltered;
   const alive = members?.filter(({ Status }) => Status === memberStatus.alive);
   const failed = members?.filter(({ Status }) => Status === memberStatus.failed) ?? [];
   const doubtful = [
@@ -30,12 +33,12 @@ export function GossipPool({ dc }: { dc: string }) {
   ];
   return (
     <Card title={t.gossip} aside={t.seenBy(settings.NodeName)}>
-      <Loaded live={gossip}>
+      <Loaded live={{ ...gossip, isFiltered: gossip.isFiltered || listed.isFiltered }}>
         {({ HealthScore }) => (
           <>
             <Properties
               properties={{
-                [t.alive]: alive && formatNumber(alive.length),
+                [t.alive]: alive && (isPartial ? t.visible(alive.length) : formatNumber(alive.length)),
                 [t.probes]: HealthScore ? t.probesLate(HealthScore) : t.probesInTime,
               }}
             />

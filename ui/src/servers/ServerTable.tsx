@@ -28,8 +28,11 @@ export function ServerTable({ dc, state }: { dc: string; state: Autopilot }) {
   // The servers are asked at slightly different times, so a follower can seem to be ahead.
   const formatLag = (server: Server) => formatNumber(Math.max(0, (leader?.LastIndex ?? 0) - server.LastIndex));
   // Go writes up to nine decimals, and a negative duration for a server that has not been heard from.
-  const formatLastContact = ({ LastContact }: Server) =>
-    LastContact.startsWith('-') ? t.never : LastContact.replace(/\.\d+/, '');
+  const formatLastContact = ({ LastContact, Healthy }: Server) => {
+    // A failed leader keeps the last contact that it has reported about itself.
+    if (!Healthy && LastContact === '0s') return '–';
+    return LastContact.startsWith('-') ? t.never : LastContact.replace(/\.\d+/, '');
+  };
   const columns: Column<Server>[] = [
     {
       id: 'name',

@@ -6,6 +6,7 @@ import { RoundTripMap } from '../coordinates/RoundTripMap';
 import { Card } from '../design/Card';
 import { Page } from '../design/Page';
 import { useLeader } from '../live/Connection';
+import { LostServers } from '../overview/Damage';
 import { Snapshots } from '../snapshots/Snapshots';
 import { findLeader, listServers, useAutopilot } from './autopilot';
 import { GossipPool } from './GossipPool';
@@ -22,9 +23,10 @@ export function ServersPage({ dc }: { dc: string }) {
       summary={leader ? t.leads(leader.Name, dc, leader.LastTerm) : dc}
       question={{ http: path`/v1/operator/autopilot/state?dc=${dc}`, dns: dnsQuery(dc, 'service', serversService) }}
     >
+      <LostServers dc={dc} />
       <RaftPeers dc={dc} />
       <div className="columns">
-        <RoundTripMap dc={dc} serverNames={listServers(state).map(({ Name }) => Name)} />
+        <RoundTripMap dc={dc} serverNames={state ? listServers(state).map(({ Name }) => Name) : undefined} />
         <div className="stack">
           {dc === settings.LocalDatacenter ? (
             <GossipPool dc={dc} />

@@ -36,8 +36,9 @@ export const useText = defineMessages(
     probesLate: (score: number) => `Some timed out (health score ${score}; 0 is best)`,
     suspected: 'Suspected',
     failed: 'Failed',
-    noSuspects: 'No member is suspected or has failed.',
+    noSuspects: 'No current member of the pool is suspected or has failed.',
     otherPool: (dc: string) => `A gossip pool is visible only to its members. Open the web UI of an agent in ${dc}.`,
+    visible: (count: number) => `${count} visible to your token, which lacks node:read on some names`,
   },
   {
     servers: '服务器',
@@ -71,7 +72,8 @@ export const useText = defineMessages(
     probesLate: (score) => `部分未及时得到响应（健康分 ${score}，0 为最佳）`,
     suspected: '疑似故障',
     failed: '故障',
-    noSuspects: '没有疑似故障或已故障的成员。',
+    noSuspects: '池中现有成员均无疑似故障或故障。',
     otherPool: (dc) => `Gossip 池仅对其成员可见。请打开 ${dc} 中某个 Agent 的控制台。`,
+    visible: (count) => `你的令牌可见 ${count} 个（对部分名称缺少 node:read 权限）`,
   },
 );

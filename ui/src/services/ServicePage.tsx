@@ -11,7 +11,8 @@ import { computeState, countStates, stateOfService, sumCounts } from '../health/
 import { StateBadge } from '../health/StateBadge';
 import { WithHistory } from '../journal/WithHistory';
 import { fitsInPath } from '../kv/store/names';
-import { Loaded, NothingVisible } from '../live/Loaded';
+import { Loaded } from '../live/Loaded';
+import { UnlessHidden } from '../live/UnlessHidden';
 import { DashboardLink } from '../metrics/DashboardLink';
 import { hasMetrics, Traffic } from '../metrics/Traffic';
 import { FailingCallsBadge, FailingCallsLink } from '../overview/FailingCallsText';
@@ -53,11 +54,9 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
         <Loaded live={live}>
           {(instances) =>
             total === 0 ? (
-              live.isFiltered ? (
-                <NothingVisible />
-              ) : (
+              <UnlessHidden>
                 <HowToRegister title={t.noInstances(name, dc)} name={name} />
-              )
+              </UnlessHidden>
             ) : (
               <>
                 {calls && (

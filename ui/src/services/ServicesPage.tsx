@@ -12,6 +12,7 @@ import { compareStates, findReason, stateOfService, sumCounts } from '../health/
 import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatNumber } from '../i18n/format';
+import { UnlessHidden } from '../live/UnlessHidden';
 import { sum } from '../mesh/traffic';
 import { FailingCallsBadge, FailingCallsLink } from '../overview/FailingCallsText';
 import { combine, type FailingCalls } from '../overview/failingCalls';
@@ -44,7 +45,9 @@ export function ServicesPage({ dc }: { dc: string }) {
           <>
             {count > 0 && <ServiceList dc={dc} services={Services} failing={failing} />}
             {!live.isFiltered && count === Services.length && Services.every(({ Name }) => Name === serversService) && (
-              <HowToRegister title={t.noServices} name="web" />
+              <UnlessHidden>
+                <HowToRegister title={t.noServices} name="web" />
+              </UnlessHidden>
             )}
           </>
         )}

@@ -1,9 +1,11 @@
 import './shell.css';
 import { Suspense, useEffect, useLayoutEffect, useRef } from 'react';
 import { isDemo, settings } from '../api/settings';
+import { signOuts } from '../api/token';
 import { DemoBar } from '../demo/DemoBar';
 import { Toasts } from '../design/Toasts';
 import { language } from '../i18n/messages';
+import { OperationBars } from '../kv/actions/OperationBars';
 import { ConnectionBanner } from '../live/Connection';
 import { Loading } from '../live/Loaded';
 import { NoLeaderAlarm } from '../live/NoLeaderAlarm';
@@ -42,13 +44,14 @@ export function App() {
       <main ref={main} tabIndex={-1}>
         {isDemo && <DemoBar />}
         <NoLeaderAlarm dc={dc} />
-        {settings.AclsEnabled && <AccessNotice />}
-        <PageBoundary key={`${dc}/${section}`}>
+        {settings.AclsEnabled && <AccessNotice dc={dc} />}
+        <OperationBars dc={dc} showsAll={section === 'kv'} />
+        <PageBoundary key={`${dc}/${section}/${useStore(signOuts)}`}>
           <Suspense fallback={<Loading />}>{pageAt(path, search)}</Suspense>
         </PageBoundary>
         <ConnectionBanner key={dc} dc={dc} />
       </main>
-      {useStore(tokenDialog) && <TokenDialog />}
+      {useStore(tokenDialog) && <TokenDialog dc={dc} />}
       <Toasts />
     </div>
   );

@@ -1,19 +1,27 @@
 import { isUnknownToken } from '../api/ApiError';
 import { request } from '../api/client';
-import { setToken, token } from '../api/token';
+import { setToken, token, tokenHome } from '../api/token';
 import { useResponse } from '../live/useResponse';
 import { useStore } from '../state/store';
 import { useText } from './messages';
 import { openTokenDialog, useSelf } from './session';
 
 /** Warns at the top of every page that a missing or invalid ACL token may hide data. */
-export function AccessNotice() {
-  return useStore(token) ? <EndedToken /> : <NoToken />;
+export function AccessNotice({ dc }: { dc: string }) {
+  return useStore(token) ? <InvalidToken dc={dc} /> : <NoToken />;
 }
 
-function EndedToken() {
+function InvalidToken({ dc }: { dc: string }) {
   const t = useText();
-  if (!isUnknownToken(useSelf().error)) return null;
+  const self = useSelf();
+  const home = useStore(tokenHome);
+  if (self.data?.Local && home !== dc)
+    return (
+      <p className="notice warning access-notice" role="alert">
+        {t.onlyIn(home, dc)}
+      </p>
+    );
+  if (!isUnknownToken(self.error)) return null;
   return (
     <div className="notice warning row access-notice" role="alert">
       <strong>{t.ended}</strong>

@@ -1,11 +1,12 @@
 import { LogOut } from 'lucide-react';
 import { grantNames, tokenName } from '../acl/names';
 import { formatError, isUnknownToken } from '../api/ApiError';
-import { setToken, token } from '../api/token';
+import { signOut, token, tokenHome } from '../api/token';
 import { Card } from '../design/Card';
 import { Properties } from '../design/Properties';
 import { toast } from '../design/Toasts';
 import { formatDate } from '../i18n/format';
+import { holdsOldValues } from '../kv/actions/operations';
 import { useText } from './messages';
 import { closeTokenDialog, destroyLoginToken, useSelf } from './session';
 
@@ -14,13 +15,13 @@ export function SignedIn() {
   const { data: self, error } = useSelf();
 
   function leave() {
+    if (holdsOldValues() && !confirm(t.losesUndo)) return;
     closeTokenDialog();
-    const secret = token.get();
-    setToken('', false);
-    destroyLoginToken(secret, self).catch((failure) => toast(t.notDestroyed(formatError(failure)), 'critical'));
+    const [secret, home] = [token.get(), tokenHome.get()];
+    signOut();
+    destroyLoginToken(secret, home, self).catch((failure) => toast(t.notDestroyed(formatError(failure)), 'critical'));
   }
 
-  if (!self && !error) return null;
   return (
     <Card
       title={t.tokenInUse}
@@ -41,7 +42,7 @@ export function SignedIn() {
           }}
         />
       ) : (
-        <p className="padded">{isUnknownToken(error) ? t.ended : formatError(error)}</p>
+        error !== undefined && <p className="padded">{isUnknownToken(error) ? t.ended : formatError(error)}</p>
       )}
       {self?.AuthMethod && <p className="padded muted small">{t.fromLogin(self.AuthMethod)}</p>}
     </Card>

@@ -1,34 +1,36 @@
 import { useState } from 'react';
 import { formatError, Interruption, isUnknownToken } from '../api/ApiError';
 import { settings } from '../api/settings';
-import { setToken, token } from '../api/token';
+import { signOut, token, tokenHome } from '../api/token';
 import { Confirm } from '../design/Confirm';
 import { toast } from '../design/Toasts';
+import { holdsOldValues } from '../kv/actions/operations';
 import { useText } from './messages';
 import { OidcButtons } from './OidcButtons';
 import { SignedIn } from './SignedIn';
 import { closeTokenDialog, destroyLoginToken, readToken, signIn } from './session';
 
-export function TokenDialog() {
+export function TokenDialog({ dc }: { dc: string }) {
   const t = useText();
   const [secret, setSecret] = useState('');
   const [isRemembered, setRemembered] = useState(false);
 
   async function submit() {
-    const replaced = token.get();
-    await signIn(secret, isRemembered).catch((error) => {
+    const [replaced, home] = [token.get(), tokenHome.get()];
+    await signIn(secret, isRemembered, dc).catch((error) => {
       throw isUnknownToken(error) ? new Interruption(t.unknown) : error;
     });
     if (!settings.AclsEnabled || !replaced || replaced === secret) return;
     // Not awaited: without a leader this takes seconds, and the new token is already in use.
-    readToken(replaced)
+    readToken(replaced, home)
       .catch(() => undefined)
-      .then((self) => destroyLoginToken(replaced, self))
+      .then((self) => destroyLoginToken(replaced, home, self))
       .catch((failure) => toast(t.notDestroyed(formatError(failure)), 'critical'));
   }
 
   function forget() {
-    setToken('', false);
+    if (holdsOldValues() && !confirm(t.losesUndo)) return;
+    signOut();
     closeTokenDialog();
   }
 

@@ -27,6 +27,9 @@ export const useText = defineMessages(
     forget: 'Forget the current token',
     explanation:
       'The token is sent with every request. Unless you choose to remember it, it is forgotten when you close this tab.',
+    onlyIn: (home: string, dc: string) =>
+      `This token is valid only in ${home}. In ${dc}, pages show only what may be read without a token.`,
+    losesUndo: 'Sign out? You can then no longer undo your changes of keys, or download their old values.',
   },
   {
     title: '访问令牌',
@@ -52,5 +55,7 @@ export const useText = defineMessages(
     remember: '在此浏览器中记住',
     forget: '清除当前令牌',
     explanation: '每个请求都会携带此令牌。除非选择记住，否则关闭标签页后令牌即被清除。',
+    onlyIn: (home, dc) => `此令牌仅在 ${home} 中有效。在 ${dc} 中，页面仅显示无需令牌即可读取的内容。`,
+    losesUndo: '要退出登录吗？之后将无法撤销对键的更改，也无法下载旧值。',
   },
 );

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Interruption } from '../api/ApiError';
+import { classifyFailure, Interruption } from '../api/ApiError';
 import { Confirm } from '../design/Confirm';
 import { download } from '../design/download';
 import { toast } from '../design/Toasts';
@@ -34,7 +34,15 @@ export function RestoreDialog({ dc, onClose }: { dc: string; onClose: () => void
   async function restore() {
     // Take a new snapshot, because the one used for the comparison lacks writes made while the dialog was open.
     download(snapshotName(`${dc}-before-restore`), await transferSnapshot({ dc }));
-    await transferSnapshot({ dc }, choice?.file, setBytesSent).finally(() => setBytesSent(undefined));
+    try {
+      await transferSnapshot({ dc }, choice?.file, setBytesSent);
+    } catch (error) {
+      if (classifyFailure(error) !== 'disconnected') throw error;
+      void choose(choice?.file);
+      throw new Interruption(t.unconfirmed(dc), { cause: error });
+    } finally {
+      setBytesSent(undefined);
+    }
     toast(t.restored(dc));
   }
 
@@ -43,6 +51,7 @@ export function RestoreDialog({ dc, onClose }: { dc: string; onClose: () => void
       title={t.restoreTitle(dc)}
       action={t.restore}
       word={dc}
+      input={choice?.file}
       isDestructive
       isDisabled={!choice?.contents}
       onConfirm={restore}

@@ -35,6 +35,8 @@ export const useText = defineMessages(
     tokens: 'Tokens',
     policies: 'Policies',
     entries: 'Config entries',
+    unconfirmed: (dc: string) =>
+      `The agent did not confirm the restore, so ${dc} may or may not be restored. The comparison is read again. Check it before you retry.`,
   },
   {
     title: '快照',
@@ -68,5 +70,6 @@ export const useText = defineMessages(
     tokens: '令牌',
     policies: '策略',
     entries: '配置条目',
+    unconfirmed: (dc) => `Agent 未确认恢复，${dc} 可能已恢复，也可能未恢复。比较结果将重新读取，请先检查再重试。`,
   },
 );

@@ -14,8 +14,11 @@ interface Props {
 
 const digits = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
 const formatPercent = (percent: number) => `${digits.format(percent)}%`;
+
+/** A percentile is the middle of a histogram bucket, so a third digit would mean nothing. */
+const estimate = new Intl.NumberFormat('en', { maximumSignificantDigits: 2 });
 const formatDuration = (milliseconds: number) =>
-  milliseconds < 1000 ? `${digits.format(milliseconds)} ms` : `${digits.format(milliseconds / 1000)} s`;
+  milliseconds < 1000 ? `${estimate.format(milliseconds)} ms` : `${estimate.format(milliseconds / 1000)} s`;
 
 export function Charts({ history, period, marks, isOfSubset }: Props) {
   const t = useText();

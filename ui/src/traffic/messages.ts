@@ -22,7 +22,7 @@ export const useText = defineMessages(
     failed: 'Failed',
     denied: 'Denied',
     latency: 'Latency',
-    latencyHint: 'estimated percentiles',
+    latencyHint: 'successful calls, ±25%',
     invisible: 'HTTP errors are invisible',
     invisibleCause:
       'This service uses the protocol tcp, so its proxies see only connections. They do not see status codes or latency.',
@@ -65,7 +65,7 @@ export const useText = defineMessages(
     failed: '失败',
     denied: '被拒绝',
     latency: '延迟',
-    latencyHint: '估算的百分位数',
+    latencyHint: '成功的调用，±25%',
     invisible: 'HTTP 错误不可见',
     invisibleCause: '此服务使用 tcp 协议，因此网格代理只能看到连接，看不到状态码和延迟。',
     invisibleRemedy: '如果服务使用 HTTP，请在其 service-defaults 配置项中添加：',

@@ -3,7 +3,7 @@ import { use } from 'react';
 import { Interruption } from '../../api/ApiError';
 import { request } from '../../api/client';
 import { path, withQuery } from '../../api/url';
-import { ChoiceField, TextField } from '../../design/Fields';
+import { ChoiceField, DurationField, TextField } from '../../design/Fields';
 import { CodeEditor } from '../../editor/CodeEditor';
 import { languages } from '../../editor/languages';
 import { Link } from '../../routing/Link';
@@ -89,7 +89,7 @@ function MethodFields({
       <TextField label={t.displayName} value={method.DisplayName} onChange={(DisplayName) => change({ DisplayName })} />
       <TextField label={t.description} value={method.Description} onChange={(Description) => change({ Description })} />
       <div className="acl-fields">
-        <TextField
+        <DurationField
           label={t.tokenLifetime}
           placeholder={t.never}
           value={method.MaxTokenTTL}

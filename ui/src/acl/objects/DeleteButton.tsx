@@ -1,7 +1,6 @@
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { request } from '../../api/client';
-import { token } from '../../api/token';
 import { path } from '../../api/url';
 import { Confirm } from '../../design/Confirm';
 import { toast } from '../../design/Toasts';
@@ -46,7 +45,6 @@ export function DeleteButton<T extends object>({
           onClose={() => setOpen(false)}
         >
           <p>{t[`${kind.one}-deletion`]}</p>
-          {'SecretID' in object && object.SecretID === token.get() && <p className="notice warning">{t.ownToken}</p>}
         </Confirm>
       )}
     </>

@@ -1,7 +1,9 @@
 import { type ReactNode, use, useState } from 'react';
 import { isMissingToken } from '../../api/ApiError';
 import { requestJson } from '../../api/client';
+import { token } from '../../api/token';
 import { path, withQuery } from '../../api/url';
+import { formatVersion, useOverwriteGuard } from '../../conflicts/useOverwriteGuard';
 import { Page } from '../../design/Page';
 import { toast } from '../../design/Toasts';
 import { WithHistory } from '../../journal/WithHistory';
@@ -83,17 +85,31 @@ function Existing<T extends AclObject>({
   const t = useText();
   const target = path`/v1/acl/${kind.one}/${id}`;
   const [live, show] = useStored<T>(dc, target);
-  const [draft, setDraft] = useState<T>();
+  const [edit, setEdit] = useState<{ base: T; draft: T }>();
+  const draft = edit?.draft;
+  const guard = useOverwriteGuard();
   useLeaveGuard(draft && t.leave);
   const stored = live.data;
   const parent = (stored && buildParentCrumb?.(stored)) ?? { label: t[kind.many], to: paths.aclList(dc, kind.many) };
 
   async function save(value: T) {
-    const saved = await requestJson<T>('PUT', target, { query: { dc }, body: toRequestBody(value) });
+    const body = toRequestBody(value);
+    const theirs = await requestJson<T>('GET', target, { query: { dc } });
+    guard.check({
+      base: formatVersion(edit?.base),
+      theirs: formatVersion(theirs),
+      mine: formatVersion(JSON.parse(body)),
+    });
+    const saved = await requestJson<T>('PUT', target, { query: { dc }, body });
     show(saved);
     // Keep what the user typed during the request as a draft of the saved object.
-    setDraft((latest) => (latest && latest !== value ? { ...latest, ModifyIndex: saved.ModifyIndex } : undefined));
+    setEdit((latest) => (latest && latest.draft !== value ? { ...latest, base: saved } : undefined));
     toast(t.saved(kind.getName(value)));
+  }
+
+  function discard() {
+    setEdit(undefined);
+    guard.reset();
   }
 
   return (
@@ -106,29 +122,34 @@ function Existing<T extends AclObject>({
         stored && (
           <>
             {actions?.(stored)}
-            {!isBuiltIn(id) && <DeleteButton dc={dc} kind={kind} object={stored} returnTo={parent.to} />}
+            {!isBuiltIn(id) && !('SecretID' in stored && stored.SecretID === token.get()) && (
+              <DeleteButton dc={dc} kind={kind} object={stored} returnTo={parent.to} />
+            )}
           </>
         )
       }
       question={{ http: withQuery(target, { dc }) }}
     >
       <WithHistory dc={dc} of={{ kind: kind.one, name: id }}>
-        <Loaded live={live}>
+        <Loaded live={edit && stored === null ? { data: edit.base } : live}>
           {(current) => (
             <div className="columns acl-columns">
               <ObjectForm
                 action={t.save}
-                onSave={draft && (() => save(draft))}
-                onDiscard={draft && (() => setDraft(undefined))}
+                onSave={draft && stored ? () => save(draft) : undefined}
+                onDiscard={draft && discard}
               >
-                {children(draft ?? current, (changes) => setDraft({ ...(draft ?? current), ...changes }))}
-                {draft && draft.ModifyIndex !== current.ModifyIndex && (
+                {children(draft ?? current, (changes) =>
+                  setEdit({ base: edit?.base ?? current, draft: { ...(draft ?? current), ...changes } }),
+                )}
+                {edit && !guard.notice && formatVersion(edit.base) !== formatVersion(stored) && (
                   <p className="notice warning" role="alert">
-                    {t.changedMeanwhile}
+                    {stored ? t.changedMeanwhile : t.deletedMeanwhile}
                   </p>
                 )}
+                {guard.notice}
               </ObjectForm>
-              {aside && <div className="stack">{aside(current)}</div>}
+              {aside && stored && <div className="stack">{aside(current)}</div>}
             </div>
           )}
         </Loaded>
@@ -137,9 +158,12 @@ function Existing<T extends AclObject>({
   );
 }
 
+/** A blocking query would miss that a linked policy or role was deleted. */
+const pollSeconds = 2;
+
 /** Watches an object. The returned function shows a saved value until the query's result changes. */
 function useStored<T>(dc: string, target: string) {
-  const live = useLive<T>(target, { dc, stale: false });
+  const live = useLive<T>(target, { dc, stale: false }, pollSeconds);
   const [saved, setSaved] = useState<{ data: T; replaces: unknown }>();
   const read = isMissingToken(live.error) ? { data: null } : live;
   return [saved?.replaces === live ? saved : read, (data: T) => setSaved({ data, replaces: live })] as const;

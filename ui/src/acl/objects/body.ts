@@ -4,6 +4,7 @@ import { formatError, Interruption } from '../../api/ApiError';
 export function toRequestBody(draft: object): string {
   return JSON.stringify(draft, (name, value) => {
     if (name === 'Datacenters' && Array.isArray(value)) return value.filter(Boolean);
+    if (typeof value === 'string' && /^(Service|Node|Bind)?Name$/.test(name)) return value.trim();
     if (name === 'ExpirationTTL' || name === 'MaxTokenTTL') return value || undefined;
     return name === 'Config' && typeof value === 'string' ? parseConfig(value) : value;
   });

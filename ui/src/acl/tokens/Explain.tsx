@@ -67,7 +67,8 @@ function Explanation({ dc, query }: { dc: string; query: Query }) {
         <ul className="items">
           <li>
             <p className={`notice ${Allow ? 'passing' : 'critical'}`} role="status">
-              <strong>{Allow ? t.allowed : t.denied}</strong> {Reason}
+              <strong>{Allow ? t.allowed : t.denied}</strong>{' '}
+              {t.reason(Reason, Boolean(Rules?.some((rule) => rule.Decides)))}
             </p>
           </li>
           {[...new Map(Rules?.map((rule) => [JSON.stringify(rule), rule]))].map(([key, rule]) => (

@@ -1,4 +1,4 @@
-import { TextField } from '../../design/Fields';
+import { DurationField, TextField } from '../../design/Fields';
 import { Identities } from '../grants/Identities';
 import { LinkPicker } from '../grants/LinkPicker';
 import { tokens } from '../kinds';
@@ -41,7 +41,7 @@ export function TokenPage({ dc, id }: Place) {
           <Identities dc={dc} grants={token} change={change} />
           {!id && (
             <>
-              <TextField
+              <DurationField
                 label={t.lifetime}
                 hint={t.lifetimeHint}
                 placeholder={t.never}

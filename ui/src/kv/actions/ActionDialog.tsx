@@ -23,9 +23,11 @@ export function ActionDialog({ dc, current }: { dc: string; current: string }) {
   if (!action) return null;
 
   const { kind, names } = action;
+  const { pathname } = location;
   function onDone(next: string) {
     action?.onDone?.();
-    if (names.includes(current)) navigate(paths.key(dc, next));
+    // The user may have opened another page while the operation ran.
+    if (names.includes(current) && location.pathname === pathname) navigate(paths.key(dc, next));
   }
   if (kind === 'import') return <ImportDialog dc={dc} folder={names[0] ?? ''} onClose={close} />;
   if (kind === 'delete') return <DeleteDialog dc={dc} names={names} onDone={onDone} onClose={close} />;

@@ -3,8 +3,7 @@ import { formatError } from '../../api/ApiError';
 import { download } from '../../design/download';
 import { toast } from '../../design/Toasts';
 import { writeExport } from '../store/exportFormat';
-import { isGarbled } from '../store/names';
-import { readAll } from '../store/requests';
+import { findGarbled, readAll } from '../store/requests';
 import { pendingAction } from './ActionDialog';
 import { useText } from './messages';
 
@@ -19,7 +18,7 @@ export function Actions({ dc, names, onDone }: { dc: string; names: string[]; on
       const entries = await readAll(dc, names);
       const parts = [dc, 'kv', ...(names.length === 1 ? names.join().split('/') : [])];
       download(`${parts.filter(Boolean).join('-')}.json`, new Blob([writeExport(entries)]));
-      const garbled = entries.filter(({ key }) => isGarbled(key)).length;
+      const garbled = (await findGarbled(dc, entries)).length;
       if (garbled > 0) toast(t.exportGarbled(garbled), 'critical');
       else toast(t.exported(entries.length));
     } catch (error) {

@@ -3,8 +3,8 @@ import { commonFolder } from '../store/names';
 import { toDeletion } from '../store/steps';
 import { KeySample } from './KeySample';
 import { useText } from './messages';
+import { begin } from './operations';
 import { useSources } from './useSources';
-import { useUndoableWork } from './useWork';
 
 interface Props {
   dc: string;
@@ -19,11 +19,13 @@ const manyKeys = 100;
 /** Deletes exactly the keys that it has counted: a key that is added meanwhile stays. */
 export function DeleteDialog({ dc, names, onDone, onClose }: Props) {
   const t = useText();
-  const work = useUndoableWork(dc, 'delete');
-  const { entries, notice } = useSources(dc, names, work.failures, true);
+  const { entries, notice } = useSources(dc, names, true);
   async function confirm() {
-    await work.run(entries.map((entry) => [toDeletion(entry)]));
-    onDone(commonFolder(names));
+    void begin(
+      dc,
+      'delete',
+      entries.map((entry) => [toDeletion(entry)]),
+    ).then((isFinished) => isFinished && onDone(commonFolder(names)));
   }
   return (
     <Confirm
@@ -37,7 +39,7 @@ export function DeleteDialog({ dc, names, onDone, onClose }: Props) {
     >
       {notice}
       <KeySample entries={entries} />
-      {work.bar ?? <p className="muted">{t.undoHint}</p>}
+      <p className="muted">{t.undoHint}</p>
     </Confirm>
   );
 }

@@ -7,7 +7,7 @@ import type { NamedContent } from '../store/entry';
 import { readExport } from '../store/exportFormat';
 import { asFolder, fitsInPath } from '../store/names';
 import { useText } from './messages';
-import { useUndoableWork } from './useWork';
+import { begin } from './operations';
 import { useWrites } from './useWrites';
 
 /** An import keeps several copies of the file in memory. Use the CLI for larger files. */
@@ -17,8 +17,11 @@ export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: stri
   const t = useText();
   const [entries, setEntries] = useState<NamedContent[]>([]);
   const [fault, setFault] = useState('');
-  const [prefix, setPrefix] = useState(folder);
-  const work = useUndoableWork(dc, 'import');
+  const [expired, setExpired] = useState(0);
+  const [typed, setTyped] = useState<string>();
+  // An export contains full key names, so an export of this folder needs no prefix.
+  const isOfFolder = entries.length > 0 && entries.every(({ key }) => key.startsWith(folder));
+  const prefix = typed?.trim() ?? (isOfFolder ? '' : folder);
   const writes = useMemo(
     () => entries.map((entry) => ({ ...entry, key: asFolder(prefix) + entry.key })),
     [entries, prefix],
@@ -28,13 +31,14 @@ export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: stri
   async function read(file: File | undefined) {
     setEntries([]);
     setFault('');
+    setExpired(0);
     if (!file) return;
     if (file.size > fileBytesMax) return setFault(t.fileTooLarge(formatBytes(fileBytesMax)));
     try {
-      const found = readExport(await file.text());
-      setEntries(found);
-      // An export contains full key names, so an export of this folder needs no prefix.
-      if (prefix === folder && found.every(({ key }) => key.startsWith(folder))) setPrefix('');
+      const found = readExport(new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer()));
+      const current = found.filter(({ expiresAt }) => !expiresAt || Date.parse(expiresAt) > Date.now());
+      setEntries(current);
+      setExpired(found.length - current.length);
     } catch (error) {
       setFault(t.noExport(formatError(error)));
     }
@@ -45,7 +49,7 @@ export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: stri
       title={t.importTitle(dc)}
       action={`${t.import} ${t.keyCount(count)}`}
       isDisabled={count === 0 || !fitsInPath(prefix)}
-      onConfirm={async () => work.run(await plan())}
+      onConfirm={async () => void begin(dc, 'import', await plan())}
       onClose={onClose}
     >
       <label className="field">
@@ -57,8 +61,9 @@ export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: stri
           {fault}
         </p>
       )}
-      <NameField label={t.prefix} value={prefix} onChange={setPrefix} />
-      {work.bar ?? preview}
+      <NameField label={t.prefix} value={typed ?? prefix} onChange={setTyped} />
+      {expired > 0 && <p className="notice warning">{t.expired(expired)}</p>}
+      {preview}
     </Confirm>
   );
 }

@@ -3,9 +3,9 @@ import { Confirm } from '../../design/Confirm';
 import { NameField } from '../NameField';
 import { fitsInPath } from '../store/names';
 import { useText } from './messages';
+import { begin } from './operations';
 import { findOrigin, renamed, resolveDestination } from './transfer';
 import { useSources } from './useSources';
-import { useUndoableWork } from './useWork';
 import { useWrites } from './useWrites';
 
 interface Props {
@@ -21,9 +21,8 @@ export function TransferDialog({ dc, kind, names, onDone, onClose }: Props) {
   const isMove = kind === 'move';
   const origin = useMemo(() => findOrigin(names), [names]);
   const [typed, setTyped] = useState(origin);
-  const destination = resolveDestination(origin, typed);
-  const work = useUndoableWork(dc, kind);
-  const { entries, notice } = useSources(dc, names, work.failures, isMove);
+  const destination = resolveDestination(origin, typed === origin ? typed : typed.trim());
+  const { entries, notice } = useSources(dc, names, isMove);
   const writes = useMemo(
     () =>
       renamed(entries, names, destination)?.map(({ source, key }) => ({
@@ -35,8 +34,7 @@ export function TransferDialog({ dc, kind, names, onDone, onClose }: Props) {
   );
   const { count, preview, plan } = useWrites(dc, writes ?? []);
   async function confirm() {
-    await work.run(await plan());
-    onDone(destination);
+    void begin(dc, kind, await plan()).then((isFinished) => isFinished && onDone(destination));
   }
   return (
     <Confirm
@@ -49,7 +47,7 @@ export function TransferDialog({ dc, kind, names, onDone, onClose }: Props) {
       <NameField label={t.destination} value={typed} onChange={setTyped} />
       {notice}
       {!writes && <p className="muted">{destination === origin ? t.enterDestination : t.overlap}</p>}
-      {work.bar ?? preview}
+      {preview}
     </Confirm>
   );
 }

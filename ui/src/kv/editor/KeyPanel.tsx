@@ -2,6 +2,7 @@ import { SearchX } from 'lucide-react';
 import { useState } from 'react';
 import { useWritePermission } from '../../acl/objects/mayWrite';
 import { KeyAccess } from '../../acl/tokens/KeyAccess';
+import { classifyFailure, isUnknownToken } from '../../api/ApiError';
 import { settings } from '../../api/settings';
 import { token } from '../../api/token';
 import { Card } from '../../design/Card';
@@ -16,6 +17,7 @@ import { Actions } from '../actions/Actions';
 import { measureDecodedSize } from '../store/bytes';
 import { type Content, type Entry, isSameContent } from '../store/entry';
 import { isFolder, isGarbled } from '../store/names';
+import { Diff } from './Diff';
 import { LockCard } from './LockCard';
 import { useText } from './messages';
 import { SaveDialog } from './SaveDialog';
@@ -26,13 +28,15 @@ import { ValueForm } from './ValueForm';
 export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
   const t = useText();
   const [{ data: entry, error }, show] = useEntry(dc, name);
-  const [draft, setDraft] = useState<{ base: Entry; content: Content }>();
+  const [draft, setDraft] = useState<{ base: Entry; content: Content; original?: Entry }>();
   const [review, setReview] = useState<{ problem: string }>();
   const mayWrite = useWritePermission(dc, 'key', name);
   const secret = useStore(token);
   useLeaveGuard(draft && t.leave);
 
   const base = draft?.base ?? entry;
+  // A draft outlasts an expired token, but it shows stored data that another token may not be allowed to read.
+  if (classifyFailure(error) === 'denied' && !isUnknownToken(error)) return <Failed error={error} />;
   if (base === undefined) return error ? <Failed error={error} /> : <Loading />;
   if (base === null)
     return (
@@ -42,6 +46,12 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
         </Empty>
       </div>
     );
+
+  /** After a conflict, the edit continues on their version, which stays visible for merging. */
+  function endReview(theirs?: Entry) {
+    setReview(undefined);
+    if (theirs) setDraft((it) => it && { ...it, base: theirs, original: it.original ?? it.base });
+  }
 
   function finish(stored: Entry | null) {
     show(stored);
@@ -67,11 +77,16 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
           original={base.value}
           isReadOnly={!mayWrite && !draft}
           canSave={Boolean(draft)}
-          onChange={(content) => setDraft(isSameContent(content, base) ? undefined : { base, content })}
+          onChange={(content) => setDraft(isSameContent(content, base) ? undefined : { ...draft, base, content })}
           onDiscard={draft && (() => setDraft(undefined))}
           onReview={(problem) => setReview({ problem })}
         />
       </Card>
+      {draft?.original && (
+        <div className="card padded">
+          <Diff title={t.theirChange} before={draft.original} after={draft.base} />
+        </div>
+      )}
       {!review && entry !== undefined && entry?.index !== base.index && (
         <p className="notice warning" role="alert">
           {t.changedMeanwhile}
@@ -94,7 +109,15 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
       )}
       {settings.AclsEnabled && <KeyAccess key={secret} dc={dc} name={name} />}
       {review && draft && (
-        <SaveDialog dc={dc} name={name} {...draft} {...review} onDone={finish} onClose={() => setReview(undefined)} />
+        <SaveDialog
+          dc={dc}
+          name={name}
+          base={draft.base}
+          content={draft.content}
+          {...review}
+          onDone={finish}
+          onClose={endReview}
+        />
       )}
     </>
   );

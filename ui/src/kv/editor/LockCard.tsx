@@ -58,6 +58,7 @@ export function LockCard({ dc, id }: { dc: string; id: string }) {
           <p>
             {effect} {t.noUndo}
           </p>
+          {session && session.LockDelay > 0 && <p>{t.delaysLocks(session.LockDelay / 1e9)}</p>}
         </Confirm>
       )}
     </Card>

@@ -10,23 +10,25 @@ import { ValueForm } from './ValueForm';
 
 export default function NewKeyPanel({ dc, folder }: { dc: string; folder: string }) {
   const t = useText();
-  const [name, setName] = useState(folder);
+  const [typed, setTyped] = useState(folder);
+  const name = typed.trim();
   const [content, setContent] = useState({ value: '', flags: '0' });
   const [review, setReview] = useState<{ problem: string }>();
   useLeaveGuard(content.value ? t.leave : undefined);
   return (
     <Card title={t.newKey}>
-      <div className="stack tight padded kv-new-name">
-        <NameField label={t.key} value={name} takesFocus onChange={setName} />
-        <p className="muted small">{t.nameHint}</p>
-      </div>
       <ValueForm
         name={name}
         content={content}
         canSave={name !== '' && name !== folder && fitsInPath(name)}
         onChange={setContent}
         onReview={(problem) => setReview({ problem })}
-      />
+      >
+        <div className="stack tight padded kv-new-name">
+          <NameField label={t.key} value={typed} takesFocus onChange={setTyped} />
+          <p className="muted small">{t.nameHint}</p>
+        </div>
+      </ValueForm>
       {review && (
         <SaveDialog
           dc={dc}

@@ -1,11 +1,10 @@
 import { useRef, useState } from 'react';
 import { Confirm } from '../../design/Confirm';
 import { refresh } from '../../live/queries';
-import { lastChange } from '../actions/lastChange';
-import { apply } from '../store/apply';
+import { add, dismiss } from '../actions/operations';
+import { applyBatch, isRejection } from '../store/apply';
 import { type Content, type Entry, isSameContent } from '../store/entry';
-import { Conflict, readKey } from '../store/requests';
-import type { Step } from '../store/steps';
+import { readKey } from '../store/requests';
 import { Diff } from './Diff';
 import { useText } from './messages';
 
@@ -18,7 +17,8 @@ interface Props {
   problem: string;
   /** Called when the edit is saved or discarded, with the entry that is now stored. */
   onDone: (stored: Entry | null) => void;
-  onClose: () => void;
+  /** After a conflict, the argument is the other version that the user has seen. */
+  onClose: (theirs?: Entry) => void;
 }
 
 /**
@@ -30,27 +30,39 @@ export function SaveDialog({ dc, name, base, content, problem, onDone, onClose }
   const [conflict, setConflict] = useState<{ theirs: Entry | null }>();
   const before = conflict ? conflict.theirs : base;
   const staysOpen = useRef(false);
+  // The ID of the operation that records an attempt without a response.
+  const unconfirmed = useRef<number>(undefined);
 
   async function save() {
-    const onUnconfirmed = (undo: Step[]) => lastChange.set({ dc, kind: 'unconfirmed', undo });
-    try {
-      for await (const undo of apply(dc, [[{ key: name, before, after: content }]], onUnconfirmed)) {
-        lastChange.set({ dc, kind: 'save', undo });
-        onDone(undo[0]?.[0]?.before ?? null);
-      }
-      refresh();
-    } catch (error) {
-      if (!(error instanceof Conflict)) throw error;
-      const theirs = await readKey(dc, name);
-      // An earlier attempt succeeded but its response was lost, or another client made the same change.
-      if (theirs && isSameContent(theirs, content)) return onDone(theirs);
-      setConflict({ theirs });
-      staysOpen.current = true;
+    const step = [{ key: name, before, after: content }];
+    const { undo } = await applyBatch(dc, [step], unconfirmed.current !== undefined).catch((error) => {
+      if (!isRejection(error))
+        unconfirmed.current ??= add({
+          dc,
+          kind: 'save',
+          state: 'stopped',
+          total: 1,
+          remaining: [step],
+          unconfirmed: 1,
+        });
+      throw error;
+    });
+    if (unconfirmed.current !== undefined) dismiss(unconfirmed.current);
+    unconfirmed.current = undefined;
+    if (undo.length > 0) {
+      add({ dc, kind: 'save', undo });
+      onDone(undo[0]?.[0]?.before ?? null);
+      return refresh();
     }
+    const theirs = await readKey(dc, name);
+    // Another client has made the same change.
+    if (theirs && isSameContent(theirs, content)) return onDone(theirs);
+    setConflict({ theirs });
+    staysOpen.current = true;
   }
 
   function close() {
-    if (!staysOpen.current) onClose();
+    if (!staysOpen.current) onClose(conflict?.theirs ?? undefined);
     staysOpen.current = false;
   }
 
@@ -62,6 +74,7 @@ export function SaveDialog({ dc, name, base, content, problem, onDone, onClose }
       action={conflict ? t.overwrite : problem ? t.saveAnyway : t.save}
       isWide
       isDestructive={Boolean(conflict || problem)}
+      isDisabled={Boolean(conflict && !base)}
       onConfirm={save}
       onClose={close}
     >

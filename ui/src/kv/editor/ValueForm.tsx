@@ -1,7 +1,8 @@
 import './editor.css';
 import { Binary } from 'lucide-react';
-import { type KeyboardEvent, useDeferredValue, useMemo, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { Empty } from '../../design/Empty';
+import { isDuration } from '../../design/syntax';
 import { CodeEditor } from '../../editor/CodeEditor';
 import { languages } from '../../editor/languages';
 import { formatBytes } from '../../i18n/format';
@@ -24,9 +25,21 @@ interface Props {
   onDiscard?: () => void;
   /** The argument says why the value is not valid; it is empty for a valid one. */
   onReview: (problem: string) => void;
+  /** Further fields above the value. */
+  children?: ReactNode;
 }
 
-export function ValueForm({ name, content, original, isReadOnly, canSave, onChange, onDiscard, onReview }: Props) {
+export function ValueForm({
+  name,
+  content,
+  original,
+  isReadOnly,
+  canSave,
+  onChange,
+  onDiscard,
+  onReview,
+  children,
+}: Props) {
   const t = useText();
   const text = useMemo(() => decodeText(content.value), [content.value]);
   const originalText = useMemo(() => decodeText(original ?? ''), [original]);
@@ -34,7 +47,8 @@ export function ValueForm({ name, content, original, isReadOnly, canSave, onChan
   const format = text === undefined ? 'text' : (chosen ?? detectFormat(name, originalText || text));
   const checked = useDeferredValue(text);
   const problem = useMemo(() => (checked ? findProblem(format, checked) : undefined), [format, checked]);
-  const isReady = canSave && areValidFlags(content.flags);
+  const isTtlValid = !content.ttl || isDuration(content.ttl);
+  const isReady = canSave && areValidFlags(content.flags) && isTtlValid;
   const setValue = (value: string) => onChange({ ...content, value });
 
   function review() {
@@ -56,6 +70,7 @@ export function ValueForm({ name, content, original, isReadOnly, canSave, onChan
         review();
       }}
     >
+      {children}
       {text === undefined ? (
         <Empty icon={Binary} title={t.binary(formatBytes(measureDecodedSize(content.value)))}>
           {t.binaryAdvice}
@@ -79,6 +94,11 @@ export function ValueForm({ name, content, original, isReadOnly, canSave, onChan
       {!areValidFlags(content.flags) && (
         <p className="notice small kv-verdict critical" role="alert">
           {t.badFlags}
+        </p>
+      )}
+      {!isTtlValid && (
+        <p className="notice small kv-verdict critical" role="alert">
+          {t.badTtl}
         </p>
       )}
       <div className="row padded">

@@ -58,8 +58,9 @@ export const useText = defineMessages(
     lock: 'Lock',
     lockIndex: 'Lock index',
     locked: 'Locked by a session',
-    notLocked: 'Not locked',
-    lockedAdvice: 'A session holds the lock on this key. Saving keeps the lock, but its holder may rely on the value.',
+    notLocked: 'Not locked. After a session is invalidated, its lock delay can still block the lock.',
+    lockedAdvice:
+      'A session holds the lock on this key. Saving keeps the lock, but resets the lock index to 0. The holder may rely on the value and on that index.',
     sessionName: 'Name',
     node: 'Node',
     lockDelay: 'Lock delay',
@@ -70,6 +71,9 @@ export const useText = defineMessages(
     invalidateTitle: (name: string) => `Invalidate the session ${name}`,
     noUndo: 'This cannot be undone.',
     readOnly: 'Read-only for your token',
+    delaysLocks: (seconds: number) =>
+      `Nobody can lock these keys again for ${seconds} seconds, which is the lock delay.`,
+    badTtl: 'A TTL is a number with the unit s, m or h. For example, 7 days are 168h.',
   },
   {
     newKey: '新建键',
@@ -125,8 +129,8 @@ export const useText = defineMessages(
     lock: '锁',
     lockIndex: '锁索引',
     locked: '已被会话锁定',
-    notLocked: '未锁定',
-    lockedAdvice: '有会话持有此键的锁。保存不会释放锁，但持有者可能依赖此值。',
+    notLocked: '未锁定。会话作废后，其锁延迟仍可能阻止加锁。',
+    lockedAdvice: '有会话持有此键的锁。保存不会释放锁，但会将锁索引重置为 0。持有者可能依赖此值和该索引。',
     sessionName: '名称',
     node: '节点',
     lockDelay: '锁延迟',
@@ -137,5 +141,7 @@ export const useText = defineMessages(
     invalidateTitle: (name) => `作废会话 ${name}`,
     noUndo: '此操作无法撤销。',
     readOnly: '你的令牌只有读取权限',
+    delaysLocks: (seconds) => `在 ${seconds} 秒的锁延迟内，任何人都无法再次锁定这些键。`,
+    badTtl: 'TTL 是带单位 s、m 或 h 的数字。例如，7 天为 168h。',
   },
 );

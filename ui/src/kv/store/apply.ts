@@ -7,45 +7,61 @@ import { Conflict, readKey, readKeys, transact } from './requests';
 import {
   buildOperations,
   type Change,
-  computeRemainder,
   estimateEncodedSize,
   invertStep,
   type Step,
-  splitIntoBatches,
+  sortOut,
   transactionBytesMax,
 } from './steps';
 
+export interface Outcome {
+  /** The steps that undo the applied steps. */
+  undo: Step[];
+  /** The steps that were left out, because another client has changed one of their keys. */
+  skipped: Step[];
+}
+
+/** A conflict normally skips a step. A key that is rewritten with the same value in every round could go on forever. */
+const fruitlessRoundsMax = 5;
+
 /**
- * Applies the steps in order, and yields the undo steps after each transaction. A key is never deleted before the write
- * in its step has succeeded, even if a `Conflict`, an error or a closed tab interrupts the work. If a failed
- * transaction may have been applied, `onUnconfirmed` receives its undo steps.
+ * Applies one batch of `splitIntoBatches`. A key is never deleted before the write in its step has succeeded. After an
+ * error for which `isRejection` is false, the batch may have been applied, so repeat it with `mayBeApplied`.
  */
-export async function* apply(dc: string, steps: Step[], onUnconfirmed: (undo: Step[]) => void): AsyncGenerator<Step[]> {
-  for (const batch of splitIntoBatches(steps)) {
-    const written = await write(dc, batch.flat()).catch((error) => {
-      if (!isRejection(error)) onUnconfirmed(batch.map((step) => invertStep(step, new Map())));
-      throw error;
-    });
-    const indexes = new Map(written.map(({ key, index }) => [key, index]));
-    const expiries = new Map(written.map(({ key, expiresAt }) => [key, expiresAt]));
-    const toStored = (it: Change) => ({ ...it, after: it.after && withExpiry(it.after, expiries.get(it.key)) });
-    yield batch.map((step) => invertStep(step.map(toStored), indexes));
+export async function applyBatch(dc: string, batch: Step[], mayBeApplied: boolean): Promise<Outcome> {
+  let plan = mayBeApplied ? await replan(dc, batch, true) : { ready: batch, changes: batch.flat(), stored: [] };
+  for (let fruitless = 0; ;) {
+    try {
+      const written = plan.changes.length > 0 ? await write(dc, plan.changes) : [];
+      const results = new Map([...plan.stored, ...written].map((entry) => [entry.key, entry]));
+      const indexes = new Map([...results].map(([key, { index }]) => [key, index]));
+      const toStored = (it: Change) => ({
+        ...it,
+        after: it.after && withExpiry(it.after, results.get(it.key)?.expiresAt),
+      });
+      return {
+        undo: plan.ready.map((step) => invertStep(step.map(toStored), indexes)),
+        skipped: batch.filter((step) => !plan.ready.includes(step)),
+      };
+    } catch (error) {
+      if (!(error instanceof Conflict) || fruitless === fruitlessRoundsMax) throw error;
+      const next = await replan(dc, plan.ready, mayBeApplied);
+      fruitless = next.ready.length === plan.ready.length ? fruitless + 1 : 0;
+      plan = next;
+    }
   }
 }
 
-/** Applies undo steps from `apply`, and yields the completed steps. It is safe to retry after any failure. */
-export async function* revert(dc: string, undo: Step[]): AsyncGenerator<Step[]> {
-  for (const batch of splitIntoBatches(undo)) {
-    const keys = batch.flat().map(({ key }) => key);
-    const stored = new Map((await readKeys(dc, keys)).map((entry) => [entry.key, entry]));
-    const changes = batch.flatMap((step) => computeRemainder(step, stored));
-    if (changes.length > 0) await write(dc, changes);
-    yield batch;
-  }
-}
-
-const isRejection = (error: unknown) =>
+export const isRejection = (error: unknown) =>
   error instanceof Conflict || (error instanceof ApiError && error.status > 0 && error.status < 500);
+
+async function replan(dc: string, steps: Step[], mayBeApplied: boolean) {
+  const stored = await readKeys(
+    dc,
+    steps.flat().map(({ key }) => key),
+  );
+  return { ...sortOut(steps, new Map(stored.map((entry) => [entry.key, entry])), mayBeApplied), stored };
+}
 
 const write = (dc: string, changes: Change[]) =>
   estimateEncodedSize(changes) <= transactionBytesMax

@@ -2,7 +2,7 @@ import { ApiError } from '../../api/ApiError';
 import { request } from '../../api/client';
 import type { Query } from '../../api/url';
 import { type Entry, parseWithFlags, stringifyWithFlags } from './entry';
-import { buildApiPath, fitsInPath, isFolder } from './names';
+import { buildApiPath, fitsInPath, isFolder, isGarbled } from './names';
 import { operationsMax } from './steps';
 
 interface ApiEntry {
@@ -41,6 +41,20 @@ export async function readAll(dc: string, names: readonly string[]): Promise<Ent
   ];
   for (const folder of names.filter(isFolder)) parts.push(await read(dc, folder, true));
   return parts.flat();
+}
+
+/** JSON responses replace invalid UTF-8 in a name. No key has the replaced name, unless the name really contains U+FFFD. */
+export async function findGarbled(dc: string, entries: Entry[]): Promise<Entry[]> {
+  const suspects = entries.filter(({ key }) => isGarbled(key));
+  const real = new Map(
+    (
+      await readKeys(
+        dc,
+        suspects.map(({ key }) => key),
+      )
+    ).map((entry) => [entry.key, entry]),
+  );
+  return suspects.filter(({ key, index, value }) => real.get(key)?.index !== index || real.get(key)?.value !== value);
 }
 
 export async function transact(dc: string, operations: object[]): Promise<Entry[]> {

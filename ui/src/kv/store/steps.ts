@@ -72,20 +72,28 @@ export const invertStep = (step: Step, indexes: Map<string, number>): Step =>
   }));
 
 /**
- * Returns the changes of an undo step that are still needed, given the stored entries. A write whose response was lost
- * may or may not have been applied.
+ * Returns the changes of a step that are still needed, given the stored entries. A write whose response was lost may or
+ * may not have been applied.
  */
-export function computeRemainder(undo: Step, stored: Map<string, Entry>): Step {
+export function computeRemainder(step: Step, stored: Map<string, Entry>): Step {
   function holds(key: string, content: Content | null) {
     const now = stored.get(key);
     return now && content ? isResultOfWrite(now, content) : !now && !content;
   }
   // Changes are applied in order. If a change looks applied but an earlier one does not, another client made it, and it
   // must cause a conflict.
-  const first = undo.findIndex(({ key, after }) => !holds(key, after));
-  return undo.slice(first < 0 ? undo.length : first).map(({ key, before, after }) => ({
-    key,
-    before: before?.index === unknownIndex && holds(key, before) ? (stored.get(key) ?? null) : before,
-    after,
-  }));
+  const first = step.findIndex(({ key, after }) => !holds(key, after));
+  return step.slice(first < 0 ? step.length : first).map(({ key, before, after }) => {
+    // The index also differs if a later change was undone. Only a new lock is a change that the content does not show.
+    const isUnchanged = holds(key, before) && (before?.index === unknownIndex || !stored.get(key)?.session);
+    return { key, before: isUnchanged ? (stored.get(key) ?? null) : before, after };
+  });
+}
+
+/** Returns the steps whose keys no other client has changed, and the changes that these steps still need. */
+export function sortOut(steps: Step[], stored: Map<string, Entry>, mayBeApplied: boolean) {
+  const possible = steps
+    .map((step) => ({ step, rest: mayBeApplied ? computeRemainder(step, stored) : step }))
+    .filter(({ rest }) => rest.every(({ key, before }) => stored.get(key)?.index === before?.index));
+  return { ready: possible.map(({ step }) => step), changes: possible.flatMap(({ rest }) => rest) };
 }

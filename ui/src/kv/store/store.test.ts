@@ -1,9 +1,17 @@
 import { expect, test } from 'vitest';
 import { decodeBase64, decodeText, encodeBase64, encodeText } from './bytes';
-import { stringifyWithFlags } from './entry';
+import { type Entry, stringifyWithFlags } from './entry';
 import { readExport, writeExport } from './exportFormat';
 import { commonFolder, fitsInPath, outermost } from './names';
-import { buildOperations, computeRemainder, invertStep, type Step, splitIntoBatches, toDeletion } from './steps';
+import {
+  buildOperations,
+  computeRemainder,
+  invertStep,
+  type Step,
+  sortOut,
+  splitIntoBatches,
+  toDeletion,
+} from './steps';
 
 function move(key: string, value: string): Step {
   const entry = { key, value, flags: '7', index: 5 };
@@ -70,4 +78,13 @@ test('the undo of an unconfirmed move adopts only the value that the move wrote'
   expect(given('to/a', 'eA==')[1]?.before?.index).toBe(9);
   expect(given('to/a', 'eQ==')).toEqual(undo);
   expect(computeRemainder(undo, new Map())).toEqual(undo);
+});
+
+test('a step whose key has changed is left out, and blocks no other step', () => {
+  const steps = ['a', 'b', 'c'].map((key) => move(key, 'eA=='));
+  const entry = (key: string, index: number) => [key, { key, value: 'eA==', flags: '7', index }] as [string, Entry];
+  const stored = new Map([entry('a', 5), entry('b', 6), entry('to/c', 9)]);
+  expect(sortOut(steps, stored, false)).toEqual({ ready: [steps[0]], changes: steps[0] });
+  stored.set('b', { key: 'b', value: 'eQ==', flags: '7', index: 6 });
+  expect(sortOut(steps, stored, true)).toEqual({ ready: [steps[0], steps[2]], changes: steps[0] });
 });

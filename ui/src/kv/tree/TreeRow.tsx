@@ -38,7 +38,7 @@ export function TreeRow({ row, position, isActive, isCurrent, isOpen, isSelected
         {count === undefined ? <FileText /> : isOpen ? <ChevronDown /> : <ChevronRight />}
       </span>
       <span className="grow truncate">{label}</span>
-      {count !== undefined && <span className="muted small">{formatNumber(count)}</span>}
+      {count !== undefined && <span className="muted small kv-count" data-count={formatNumber(count)} />}
     </div>
   );
 }

@@ -15,7 +15,7 @@ export const useText = defineMessages(
     saveTitle: (name: string) => `Save ${name}?`,
     removeTitle: (name: string) => `Delete ${name}?`,
     removeAdvice: 'Proxies apply the change immediately.',
-    conflict: 'Nothing was changed: someone else has created or changed this entry meanwhile. Reload it.',
+    conflict: 'Nothing was changed, because someone else has just changed this config entry. Check it, and try again.',
     empty: 'No config entries of this kind.',
   },
   {
@@ -32,7 +32,7 @@ export const useText = defineMessages(
     saveTitle: (name) => `保存 ${name}？`,
     removeTitle: (name) => `删除 ${name}？`,
     removeAdvice: '网格代理会立即生效。',
-    conflict: '未做任何更改：其他人已创建或修改了此条目。请重新加载。',
+    conflict: '未做任何更改：其他人刚刚修改了此配置条目。请检查后重试。',
     empty: '没有此类型的条目。',
   },
 );

@@ -1,13 +1,17 @@
-import { useState } from 'react';
+import { useCallback, useState } from 'react';
 import { Interruption } from '../../api/ApiError';
 import { request } from '../../api/client';
+import { useOverwriteGuard } from '../../conflicts/useOverwriteGuard';
 import { Confirm } from '../../design/Confirm';
+import { Dialog } from '../../design/Dialog';
 import { ChoiceField, TextField } from '../../design/Fields';
+import { Failed, Loading } from '../../live/Loaded';
 import { refresh } from '../../live/queries';
+import { useResponse } from '../../live/useResponse';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
 import { Affected } from './Affected';
-import { exactIntention, getEnds, type Intention } from './intention';
+import { exactIntention, formatIntention, getEnds, type Intention, readIntention } from './intention';
 import { useText } from './messages';
 
 interface Props {
@@ -18,20 +22,40 @@ interface Props {
   onClose: () => void;
 }
 
-export function IntentionDialog({ dc, title, initial, onClose }: Props) {
+/** A dialog for a given pair begins with the stored intention, so that it keeps the description. */
+export function IntentionDialog(props: Props) {
+  const { dc, title, initial, onClose } = props;
+  const { source, destination } = getEnds(initial);
+  const stored = useResponse(
+    useCallback(async () => (source ? readIntention(dc, { source, destination }) : null), [dc, source, destination]),
+  );
+  if (!source || stored.data !== undefined) return <IntentionForm {...props} base={stored.data ?? null} />;
+  return (
+    <Dialog title={title} onClose={onClose}>
+      {stored.error ? <Failed error={stored.error} /> : <Loading />}
+    </Dialog>
+  );
+}
+
+function IntentionForm({ dc, title, initial, base, onClose }: Props & { base: Intention | null }) {
   const t = { ...useMeshText(), ...useText() };
-  const [draft, setDraft] = useState(initial);
+  const [draft, setDraft] = useState({ ...initial, Description: base?.Description });
+  const guard = useOverwriteGuard();
   const field = (name: keyof Intention) => ({
     value: draft[name],
     onChange: (value: string) => setDraft({ ...draft, [name]: value }),
   });
-  const end = { dc, required: true, readOnly: initial.SourceName !== '' };
+  const end = { dc, required: true, pattern: '.*\\S.*', readOnly: initial.SourceName !== '' };
+  const intention = end.readOnly
+    ? draft
+    : { ...draft, SourceName: draft.SourceName.trim(), DestinationName: draft.DestinationName.trim() };
 
   async function save() {
-    const query = { dc, ...getEnds(draft) };
-    const stored = await request('GET', exactIntention, { query, accept: [404] });
-    if (stored.ok && !(await stored.json()).Action) throw new Interruption(t.hasPermissions);
-    await request('PUT', exactIntention, { query, json: { Action: draft.Action, Description: draft.Description } });
+    const stored = await readIntention(dc, getEnds(intention));
+    if (stored && !stored.Action) throw new Interruption(t.hasPermissions);
+    guard.check({ base: formatIntention(base), theirs: formatIntention(stored), mine: formatIntention(intention) });
+    const json = { Action: draft.Action, Description: draft.Description };
+    await request('PUT', exactIntention, { query: { dc, ...getEnds(intention) }, json });
     refresh();
   }
 
@@ -46,7 +70,8 @@ export function IntentionDialog({ dc, title, initial, onClose }: Props) {
         {...field('Action')}
       />
       <TextField label={t.description} {...field('Description')} />
-      {draft.Action === 'deny' && <Affected dc={dc} intention={draft} />}
+      {draft.Action === 'deny' && <Affected dc={dc} intention={intention} />}
+      {guard.notice}
     </Confirm>
   );
 }

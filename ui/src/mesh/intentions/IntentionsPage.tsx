@@ -1,12 +1,15 @@
 import { ArrowRightLeft } from 'lucide-react';
 import { type ComponentProps, useState } from 'react';
 import { request } from '../../api/client';
+import { matches } from '../../catalog/search';
+import { useOverwriteGuard } from '../../conflicts/useOverwriteGuard';
 import { Confirm } from '../../design/Confirm';
 import { Empty } from '../../design/Empty';
-import { SearchField } from '../../design/Filters';
+import { NoMatch, SearchField } from '../../design/Filters';
 import { type Column, Table } from '../../design/Table';
 import { formatDate, formatNumber } from '../../i18n/format';
 import { Loaded } from '../../live/Loaded';
+import { UnlessHidden } from '../../live/UnlessHidden';
 import { useLive } from '../../live/useLive';
 import { Link } from '../../routing/Link';
 import { useSearchParam } from '../../routing/location';
@@ -15,7 +18,16 @@ import { useText as useMeshText } from '../messages';
 import { type Hits, useTopology } from '../useTopology';
 import { Affected } from './Affected';
 import { IntentionDialog } from './IntentionDialog';
-import { buildEntryPath, exactIntention, getEnds, type Intention, isLocal, nameOfIntention } from './intention';
+import {
+  buildEntryPath,
+  exactIntention,
+  formatIntention,
+  getEnds,
+  type Intention,
+  isLocal,
+  nameOfIntention,
+  readIntention,
+} from './intention';
 import { Matrix } from './Matrix';
 import { useText } from './messages';
 import { countHits } from './usage';
@@ -45,9 +57,11 @@ export function IntentionsPage({ dc }: { dc: string }) {
         {(all) => (
           <div className="card">
             {all.length === 0 && View === IntentionList ? (
-              <Empty icon={ArrowRightLeft} title={t.empty}>
-                {t.emptyAdvice}
-              </Empty>
+              <UnlessHidden>
+                <Empty icon={ArrowRightLeft} title={t.empty}>
+                  {t.emptyAdvice}
+                </Empty>
+              </UnlessHidden>
             ) : (
               <View dc={dc} intentions={all} edges={edges} search={search} />
             )}
@@ -77,7 +91,8 @@ export function IntentionList({ dc, intentions, edges, search }: ComponentProps<
     { id: 'description', title: t.description, only: 'desktop', cell: (it) => it.Description },
     { id: 'actions', title: t.actions, width: 150, cell: (it) => <RowActions dc={dc} intention={it} /> },
   ];
-  const rows = intentions.filter((it) => nameOfIntention(it).includes(search));
+  const rows = intentions.filter((it) => matches(search, [nameOfIntention(it)]));
+  if (rows.length === 0 && search) return <NoMatch />;
   return <Table label={t.intentions} rows={rows} columns={columns} getKey={nameOfIntention} />;
 }
 
@@ -85,7 +100,6 @@ function RowActions({ dc, intention }: { dc: string; intention: Intention }) {
   const t = useText();
   const [open, setOpen] = useState<'edit' | 'remove'>();
   const close = () => setOpen(undefined);
-  const remove = () => request('DELETE', exactIntention, { query: { dc, ...getEnds(intention) } });
   const name = nameOfIntention(intention);
   if (!intention.Action || !isLocal(intention))
     return (
@@ -101,12 +115,34 @@ function RowActions({ dc, intention }: { dc: string; intention: Intention }) {
         </button>
       ))}
       {open === 'edit' && <IntentionDialog dc={dc} title={name} initial={intention} onClose={close} />}
-      {open === 'remove' && (
-        <Confirm title={t.removeTitle(name)} action={t.remove} isDestructive onConfirm={remove} onClose={close}>
-          <p>{t.removeAdvice}</p>
-          {intention.Action === 'allow' && <Affected dc={dc} intention={intention} />}
-        </Confirm>
-      )}
+      {open === 'remove' && <RemoveDialog dc={dc} intention={intention} onClose={close} />}
     </div>
+  );
+}
+
+function RemoveDialog({ dc, intention, onClose }: { dc: string; intention: Intention; onClose: () => void }) {
+  const t = useText();
+  const [seen] = useState(intention);
+  const guard = useOverwriteGuard();
+  async function remove() {
+    guard.check({
+      base: formatIntention(seen),
+      theirs: formatIntention(await readIntention(dc, getEnds(seen))),
+      mine: null,
+    });
+    await request('DELETE', exactIntention, { query: { dc, ...getEnds(seen) } });
+  }
+  return (
+    <Confirm
+      title={t.removeTitle(nameOfIntention(seen))}
+      action={t.remove}
+      isDestructive
+      onConfirm={remove}
+      onClose={onClose}
+    >
+      <p>{t.removeAdvice}</p>
+      {seen.Action === 'allow' && <Affected dc={dc} intention={seen} />}
+      {guard.notice}
+    </Confirm>
   );
 }

@@ -1,3 +1,5 @@
+import { request } from '../../api/client';
+import { formatVersion } from '../../conflicts/useOverwriteGuard';
 import { meshPath } from '../meshPath';
 
 export interface Intention {
@@ -26,3 +28,12 @@ export function nameOfIntention({ SourceName, SourcePeer, SourceSamenessGroup, D
   const cluster = SourcePeer || SourceSamenessGroup;
   return `${SourceName}${cluster ? ` (${cluster})` : ''} → ${DestinationName}`;
 }
+
+/** Returns null if no intention has exactly this source and destination. */
+export async function readIntention(dc: string, ends: ReturnType<typeof getEnds>): Promise<Intention | null> {
+  const response = await request('GET', exactIntention, { query: { dc, ...ends }, accept: [404] });
+  return response.ok ? response.json() : null;
+}
+
+export const formatIntention = (it: Intention | null) =>
+  formatVersion(it && { Action: it.Action ?? 'L7 permissions', Description: it.Description ?? '' });

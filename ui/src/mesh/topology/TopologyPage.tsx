@@ -5,6 +5,7 @@ import { Empty } from '../../design/Empty';
 import { ChoiceField } from '../../design/Fields';
 import { type Column, Table } from '../../design/Table';
 import { Loaded } from '../../live/Loaded';
+import { UnlessHidden } from '../../live/UnlessHidden';
 import { Link } from '../../routing/Link';
 import { useSearchParam } from '../../routing/location';
 import { Decision } from '../Decision';
@@ -35,9 +36,11 @@ export function TopologyPage({ dc }: { dc: string }) {
         whole.Services.length > 0 ? (
           <Mesh key={dc} dc={dc} reported={whole} />
         ) : (
-          <Empty icon={Network} title={t.empty}>
-            {t.emptyAdvice}
-          </Empty>
+          <UnlessHidden>
+            <Empty icon={Network} title={t.empty}>
+              {t.emptyAdvice}
+            </Empty>
+          </UnlessHidden>
         )
       }
     </Loaded>

@@ -1,0 +1,154 @@
+import type { Page } from '@playwright/test';
+import { type Clusters, managementSecret, until } from './clusters/Clusters';
+import { webSecret } from './clusters/secured';
+import { expect, expectLoaded, openSecured, test } from './fixtures';
+import { button, card } from './locators';
+
+const main = (page: Page) => page.getByRole('main');
+
+/** Each page with the permission that it must name for a token that may read nothing there. */
+const pages = {
+  overview: 'node:read',
+  timeline: 'your token may read',
+  services: 'service:read',
+  'services/payments': 'service:read',
+  'services/payments/instances/host-1/payments': 'service:read',
+  nodes: 'node:read',
+  'nodes/host-1': 'node:read',
+  'mesh/topology': 'service:read',
+  'mesh/intentions': 'intention:read',
+  'mesh/routing': 'service:read',
+  'mesh/entries': 'service:read',
+  'mesh/certificates': 'service:read',
+  'mesh/proxies': 'service:read',
+  'mesh/peers': 'peering:read',
+  servers: 'operator:read',
+  load: ':read',
+  kv: 'key:read',
+  'kv/payments/': 'key:read',
+  'kv/payments/password/edit': 'key:read',
+  locks: 'session:read',
+  queries: 'query:read',
+  events: 'event:read',
+  'acls/tokens': 'acl:read',
+  'acls/policies': 'acl:read',
+  'acls/roles': 'acl:read',
+  'acls/auth-methods': 'acl:read',
+  encryption: 'keyring:read',
+};
+
+const claimsOfEmptiness =
+  /\b0 keys|No (keys|sessions|prepared|intentions|config entries|estimates|tokens|policies|roles|nodes|services|peers|proxies|sidecars|current member)|None since|has no instances|does not exist|not encrypted|Members alive\d+(?! visible)/i;
+
+async function createToken(
+  clusters: Clusters,
+  fields: object,
+  dc = 'dc1',
+): Promise<{ AccessorID: string; SecretID: string }> {
+  return JSON.parse(await clusters.secured.put(`/v1/acl/token?dc=${dc}`, fields));
+}
+
+async function signIn(page: Page, secret: string) {
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: /^Sign(ed)? in/ })
+    .press('Enter');
+  await page.getByLabel('Secret ID').fill(secret);
+  await page.keyboard.press('Enter');
+  await expect(button(page, 'Signed in')).toBeVisible();
+}
+
+async function signOut(page: Page) {
+  await button(page, 'Signed in').press('Enter');
+  await button(page, 'Sign out').press('Enter');
+}
+
+for (const hasToken of [true, false])
+  test(`no page claims to be empty ${hasToken ? 'for a narrow token' : 'without a token'}`, {
+    tag: hasToken ? [] : '@full',
+  }, async ({ page, clusters }) => {
+    const grants = { ServiceIdentities: [{ ServiceName: 'other', Datacenters: ['dc9'] }] };
+    const narrow = await createToken(clusters, grants);
+    await openSecured(page, clusters, 'dc1/overview', hasToken ? narrow.SecretID : '');
+    for (const [path, permission] of Object.entries(pages)) {
+      await page.goto(`${clusters.secured.url}/ui/dc1/${path}`);
+      await expectLoaded(page);
+      await expect.soft(main(page), path).toContainText(permission, { timeout: 30_000 });
+      await expectLoaded(page);
+      expect.soft(await main(page).textContent(), path).not.toMatch(claimsOfEmptiness);
+    }
+    await clusters.secured.send('DELETE', `/v1/acl/token/${narrow.AccessorID}`);
+  });
+
+test('a local token signs in for its datacenter, and other datacenters say that it is not valid there', async ({
+  page,
+  clusters,
+}) => {
+  const fields = { Local: true, Policies: [{ Name: 'global-management' }] };
+  let secret = '';
+  await until(
+    'dc2 creates a local token',
+    async () => (secret = (await createToken(clusters, fields, 'dc2')).SecretID),
+  );
+  await openSecured(page, clusters, 'dc2/kv', '');
+  await signIn(page, secret);
+  await expect(main(page)).toContainText('No keys here yet');
+
+  await page.goto(`${clusters.secured.url}/ui/dc1/kv`);
+  await expect(main(page)).toContainText('This token is valid only in dc2');
+  await expect(main(page)).not.toContainText('No keys here yet');
+});
+
+test('an explanation names a policy that is limited to another datacenter', async ({ page, clusters }) => {
+  const policy = JSON.parse(
+    await clusters.secured.put('/v1/acl/policy', { Name: 'remote', Rules: 'acl = "read"', Datacenters: ['dc2'] }),
+  );
+  const { AccessorID } = await createToken(clusters, { Policies: [{ ID: policy.ID }] });
+  await openSecured(page, clusters, `dc1/acls/tokens/${AccessorID}`);
+  await button(page, 'Explain').press('Enter');
+  await expect(card(page, 'Test a permission')).toContainText(
+    /No rule of the token matches.*"remote" is limited to other datacenters/,
+  );
+  for (const object of [`token/${AccessorID}`, `policy/${policy.ID}`])
+    await clusters.secured.send('DELETE', `/v1/acl/${object}`);
+});
+
+test('signing out removes values and drafts from every tab, and a reload does not sign in again', async ({
+  page,
+  context,
+  clusters,
+}) => {
+  const other = await context.newPage();
+  await openSecured(page, clusters, 'dc1/kv/payments/password/edit', '');
+  await signIn(page, managementSecret);
+  await page.getByRole('textbox', { name: 'TTL' }).fill('1h');
+  await openSecured(other, clusters, 'dc1/acls/auth-methods/create', '');
+  await signIn(other, managementSecret);
+  await other.getByLabel('Description').fill('typed secret');
+
+  await signOut(other);
+  await expect(other.getByLabel('Description')).toHaveValue('');
+  await expect(main(page)).toContainText('You are not signed in');
+  await expect(main(page)).not.toContainText('hunter2');
+  await page.reload();
+  await expect(main(page)).toContainText('You are not signed in');
+});
+
+test('a draft is hidden from a token that may not read its key', async ({ page, clusters }) => {
+  await openSecured(page, clusters, 'dc1/kv/payments/password/edit', '');
+  await signIn(page, managementSecret);
+  await page.getByRole('textbox', { name: 'TTL' }).fill('1h');
+  await signIn(page, webSecret);
+  await expect(main(page)).toContainText('Permission denied');
+  await expect(main(page)).not.toContainText('hunter2');
+});
+
+test('the keyring appears by itself after its request has failed', async ({ page, clusters }) => {
+  await page.route('**/v1/operator/keyring*', (route) =>
+    route.fulfill({ status: 500, body: '2/3 nodes reported success' }),
+  );
+  await openSecured(page, clusters, 'dc1/encryption');
+  await expect(card(page, 'Gossip keyring')).toContainText('2/3 nodes');
+  await page.unrouteAll();
+  await expect(card(page, 'Gossip keyring')).toContainText(/WAN.*Installed on 2 of 2/);
+});
