@@ -71,7 +71,7 @@ public sealed class RendererProgram(Stream standardOutput, Stream standardError,
     private RenderSetup SetUp(RendererFlags flags, RendererLog log)
     {
         var values = SettingSources.Read(flags, Environment.GetEnvironmentVariable, log.LogVariableIgnored);
-        log.Configure(values);
+        log.Configure(values, writesFile: !flags.IsDry);
         return new RenderSetup(flags, values, standardOutput, time, log);
     }
 
@@ -85,7 +85,8 @@ public sealed class RendererProgram(Stream standardOutput, Stream standardError,
             var setup = SetUp(flags, log);
             using var servers = new Servers(setup.Values, setup.Consul, time, before);
             before = servers;
-            KeepProcessId(setup.Values.Text("pid_file"));
+            // A preview often uses the configuration of a running process, whose PID file must stay.
+            KeepProcessId(flags.IsDry ? "" : setup.Values.Text("pid_file"));
             if (
                 await SuperviseAsync(new RenderLoop(setup, servers, log), setup.Values, signals, cancellationToken) is
                 { } code

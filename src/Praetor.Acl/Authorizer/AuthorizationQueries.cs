@@ -27,21 +27,32 @@ public static class AuthorizationQueries
         foreach (var query in queries)
         {
             var isPrefix = query.Resource == "key" && NameCase.Same(query.Access, "write-prefix");
-            if (!Parse(isPrefix ? query with { Access = "write" } : query).TryGet(out var requested, out var error))
+            // Only Praetor has these two. They ask about at least one name that starts with the segment.
+            var isAny = query is { Resource: "key" or "node" or "service", Access: "read-any" or "write-any" };
+            var plain = isPrefix || isAny ? query with { Access = query.Access.Split('-')[0] } : query;
+            if (!Parse(plain).TryGet(out var requested, out var error))
             {
                 return error;
             }
 
             var name = Encoding.UTF8.GetBytes(query.Segment);
+            var (resource, access) = requested;
             responses.Add(
                 new AclAuthorization
                 {
                     Resource = query.Resource,
                     Segment = query.Segment,
                     Access = query.Access,
-                    Allow = isPrefix
-                        ? permissions.AllowsPrefix(requested.Resource, requested.Access, name)
-                        : permissions.Allows(requested.Resource, requested.Access, name),
+                    Allow = (isPrefix, isAny) switch
+                    {
+                        (true, _) => permissions.AllowsPrefix(resource, access, name),
+                        (_, true) => permissions.Rules.Allows(
+                            permissions.Rules.DecideAny(resource, access, name),
+                            resource,
+                            access
+                        ),
+                        _ => permissions.Allows(resource, access, name),
+                    },
                 }
             );
         }

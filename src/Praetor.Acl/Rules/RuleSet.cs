@@ -77,9 +77,9 @@ public sealed class RuleSet
     internal Rule? DecideAll(AclResource resource, AclAccess access, ReadOnlySpan<byte> prefix) =>
         _tables[(int)resource].FindBelow(prefix, access, allows: false) ?? _tables[(int)resource].FindPrefix(prefix);
 
-    /// <summary>Returns the rule that decides whether the access is allowed for at least one name.</summary>
-    internal Rule? DecideAny(AclResource resource, AclAccess access) =>
-        _tables[(int)resource].FindBelow([], access, allows: true) ?? _tables[(int)resource].FindPrefix([]);
+    /// <summary>Returns the rule that decides whether the access is allowed for at least one name with a prefix.</summary>
+    internal Rule? DecideAny(AclResource resource, AclAccess access, ReadOnlySpan<byte> prefix = default) =>
+        _tables[(int)resource].FindBelow(prefix, access, allows: true) ?? _tables[(int)resource].FindPrefix(prefix);
 
     /// <summary>
     /// Applies the deciding rule, or the default policy if there is no such rule. The default policy never allows

@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.RestClient.Acl;
 
 namespace Praetor.Cli.Kv;
 
@@ -11,7 +12,8 @@ internal sealed class KvExportCommand()
     protected override string Description =>
         """
             Prints all KV entries that have the given prefix as JSON, with their flags and
-            values. Use "kv import" to load the output.
+            values. Use "kv import" to load the output. The command fails if the ACL token
+            may read no key with the prefix.
 
                 $ praetor kv export redis/ > redis.json
             """;
@@ -34,6 +36,19 @@ internal sealed class KvExportCommand()
             async client =>
             {
                 var entries = await client.Kv.Exact.ListAsync(prefix, Reading, cancellationToken);
+                if (entries.Value.Count == 0)
+                {
+                    await ListPermissions.RequireAsync(
+                        new EmptyList([new ReadPermission("key", prefix.ToString(), IsPrefix: true)])
+                        {
+                            Datacenter = Reading.Datacenter,
+                            IsFiltered = entries.IsFiltered,
+                        },
+                        hasToken: client.Transport.Secret.Length > 0,
+                        request => client.Transport.SendAsync(request, cancellationToken)
+                    );
+                }
+
                 context.Output.Write(ExportedEntry.Write(entries.Value));
                 context.Output.Write("\n");
                 return ExitCodes.Success;

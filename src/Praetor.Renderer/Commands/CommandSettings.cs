@@ -22,25 +22,27 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
 
     /// <summary>Builds the command's environment from the inherited variables.</summary>
     /// <param name="variables">The inherited variables, which are modified in place.</param>
-    /// <param name="exported">The variables that tell the command how to reach Consul and Vault.</param>
+    /// <param name="exported">
+    /// The variables that tell the command how to reach Consul and Vault. The filters apply only to the credentials
+    /// among them.
+    /// </param>
     public void Apply(IDictionary<string, string?> variables, IReadOnlyDictionary<string, string> exported)
     {
         var (allowed, denied) = (Block.List("exec.env.allowlist"), Block.List("exec.env.denylist"));
         var isPristine = Block.Truth("exec.env.pristine");
-        foreach (
-            var name in variables
-                .Keys.Where(name =>
-                    isPristine
-                    || (allowed.Length > 0 && !NamePatterns.MatchAny(allowed, name))
-                    || NamePatterns.MatchAny(denied, name)
-                )
-                .ToList()
-        )
+        bool IsHidden(string name) =>
+            isPristine
+            || (allowed.Length > 0 && !NamePatterns.MatchAny(allowed, name))
+            || NamePatterns.MatchAny(denied, name);
+
+        foreach (var name in variables.Keys.Where(IsHidden).ToList())
         {
             variables.Remove(name);
         }
 
-        foreach (var (name, value) in exported)
+        foreach (
+            var (name, value) in exported.Where(it => !(ExportedVariables.IsCredential(it.Key) && IsHidden(it.Key)))
+        )
         {
             variables[name] = value;
         }

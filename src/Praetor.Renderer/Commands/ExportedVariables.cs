@@ -23,6 +23,15 @@ internal static class ExportedVariables
         ("VAULT_TLS_SERVER_NAME", "vault.ssl.server_name"),
     ];
 
+    /// <summary>Whether the variable lets a command act with this process's identity.</summary>
+    public static bool IsCredential(string name) =>
+        name
+            is "CONSUL_HTTP_TOKEN"
+                or "CONSUL_HTTP_TOKEN_FILE"
+                or "CONSUL_HTTP_AUTH"
+                or "VAULT_CLIENT_CERT"
+                or "VAULT_CLIENT_KEY";
+
     public static IReadOnlyDictionary<string, string> Build(SettingValues values, ClientSettings consul)
     {
         var variables = WhereSet

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text;
-using System.Text.Json;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
 using Praetor.RestClient;
+using Praetor.RestClient.Acl;
 using Praetor.RestClient.Requests;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
@@ -71,6 +71,7 @@ internal static class CatalogFunctions
         {
             Parameters = text.CatalogParameters,
             IsShared = true,
+            Needs = [ReadPermission.AnyService],
             Permission = "service:read on every service",
         };
     }
@@ -93,6 +94,7 @@ internal static class CatalogFunctions
         {
             Parameters = text.CatalogParameters,
             IsShared = true,
+            Needs = [ReadPermission.AnyNode],
             Permission = "node:read on every node",
         };
     }
@@ -156,68 +158,6 @@ internal static class CatalogFunctions
             IsShared = true,
         };
 
-    private static string FormatQueryName(string kind, string argument) =>
+    public static string FormatQueryName(string kind, string argument) =>
         argument.Length == 0 ? kind : $"{kind}({argument})";
-
-    /// <summary>A node with its services. Without a name it is the agent's own node.</summary>
-    private sealed class NodeQuery : BlockingQuery
-    {
-        private const string Prefix = "/v1/catalog/node/";
-
-        private readonly bool _isOwn;
-
-        public NodeQuery(QueryText text)
-            : base(
-                FormatQueryName("catalog.node", text["name"] + text.Scope),
-                ServerKind.Consul,
-                Prefix + RequestPaths.EscapeName(text["name"]),
-                ReadNode
-            )
-        {
-            _isOwn = text["name"].Length == 0;
-            Parameters = text.CatalogParameters;
-            Permission = "node:read on the node, and service:read on its services";
-        }
-
-        public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
-        {
-            if (_isOwn && index == 0)
-            {
-                var self = await servers.QueryConsulAsync(ApiRequest.Get("/v1/agent/self"), cancellationToken);
-                Path =
-                    Prefix
-                    + GoUrl.Segment(
-                        Parse(self.RequireOk().Body, static json => json.At("Config").At("NodeName").Text())
-                    );
-            }
-
-            return await base.ReadAsync(servers, index, cancellationToken);
-        }
-
-        private static GoStruct ReadNode(JsonElement json)
-        {
-            var services = json.At("Services")
-                .Members()
-                .Select(static it => it.Value)
-                .OrderBy(static it => it.At("Service").Text(), ByteOrder)
-                .ThenBy(static it => it.At("ID").Text(), ByteOrder)
-                .Select(static it => Record(ConsulTypes.NodeService, it, ("Port", FindPort(it))));
-            return Record(
-                ConsulTypes.NodeWithServices,
-                json,
-                (
-                    "Services",
-                    json.IsAbsent() ? ConsulTypes.NodeServices.Zero : ToList(ConsulTypes.NodeServices, services)
-                )
-            );
-        }
-
-        // This endpoint omits Port if the instance has named ports.
-        private static JsonElement FindPort(JsonElement service) =>
-            service
-                .At("Ports")
-                .Items()
-                .FirstOrDefault(static it => it.At("Default").ValueKind == JsonValueKind.True, service)
-                .At("Port");
-    }
 }

@@ -174,12 +174,17 @@ internal static class ConsulTypes
             )
         );
 
+    public static GoType ImportedServices { get; } =
+        GoType.CreateList(
+            Struct("dependency.ImportedService", [.. Strings("Service Partition Namespace SourcePeer SourcePartition")])
+        );
+
     public static GoType Partitions { get; } =
         GoType.CreateList(Struct("*dependency.Partition", [.. Strings("Name Description")]));
 
     /// <summary>
     /// <c>maintenance</c> if one of the checks is a maintenance check, otherwise their worst status; <c>passing</c>
-    /// without checks.
+    /// without checks. An unknown status counts as <c>critical</c>.
     /// </summary>
     public static string AggregateStatus(GoList checks)
     {
@@ -187,8 +192,9 @@ internal static class ConsulTypes
         foreach (var check in checks.Items.OfType<GoStruct>())
         {
             if (
-                check.Field<string>("CheckID") is var id
-                && (id == "_node_maintenance" || id.StartsWith("_service_maintenance:", StringComparison.Ordinal))
+                check.Field<string>("Status") == "maintenance"
+                || check.Field<string>("CheckID") == "_node_maintenance"
+                || check.Field<string>("CheckID").StartsWith("_service_maintenance:", StringComparison.Ordinal)
             )
             {
                 return "maintenance";
@@ -196,9 +202,9 @@ internal static class ConsulTypes
 
             status = (status, check.Field<string>("Status")) switch
             {
-                (_, "critical") => "critical",
-                ("passing", "warning") => "warning",
-                _ => status,
+                (_, "passing") => status,
+                ("passing" or "warning", "warning") => "warning",
+                _ => "critical",
             };
         }
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
+using Praetor.RestClient.Acl;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Values;
@@ -96,6 +97,7 @@ internal static class HealthFunctions
                 ("sameness-group", group),
             ],
             IsShared = true,
+            Needs = [new ReadPermission("service", name), ReadPermission.AnyNode],
             Permission = $"service:read on {GoQuote.Quote(name)}, and node:read on the nodes of its instances",
         };
     }

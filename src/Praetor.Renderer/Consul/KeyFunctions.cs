@@ -3,6 +3,7 @@ using System.Text.Json;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
+using Praetor.RestClient.Acl;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Values;
 
@@ -85,6 +86,7 @@ internal static class KeyFunctions
         return new PrefixQuery($"kv.list({prefix}{text.Scope})", prefix, json => GetPairs(json, prefix))
         {
             Parameters = [.. text.Parameters, ("recurse", "true")],
+            Needs = [new ReadPermission("key", prefix.TrimStart('/'), IsPrefix: true)],
             Permission = $"key:read on every key below {GoQuote.Quote(prefix)}",
             EmptyStatus = HttpStatusCode.NotFound,
             IsShared = true,

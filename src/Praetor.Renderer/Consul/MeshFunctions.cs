@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
+using Praetor.RestClient.Acl;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Values;
@@ -41,6 +42,15 @@ internal static class MeshFunctions
                         ? queries.FetchList(ExportsQuery(string.Concat(partitions)), ConsulTypes.ExportedServices)
                         : throw new TemplateException(
                             $"exportedServices: wrong number of arguments, expected 0 or 1, but got {partitions.Length}"
+                        )
+            )
+            .Add(
+                "importedServices",
+                (string[] partitions) =>
+                    partitions.Length <= 1
+                        ? queries.FetchList(ImportsQuery(string.Concat(partitions)), ConsulTypes.ImportedServices)
+                        : throw new TemplateException(
+                            $"importedServices: wrong number of arguments, expected 0 or 1, but got {partitions.Length}"
                         )
             );
 
@@ -96,5 +106,25 @@ internal static class MeshFunctions
         {
             Parameters = [("partition", partition)],
             IsShared = true,
+        };
+
+    private static BlockingQuery ImportsQuery(string partition) =>
+        new(
+            $"list.importedServices({partition})",
+            ServerKind.Consul,
+            "/v1/imported-services",
+            static json =>
+                ReadList(
+                    ConsulTypes.ImportedServices,
+                    json.Items()
+                        .OrderBy(static it => it.At("Service").Text(), ByteOrder)
+                        .ThenBy(static it => it.At("SourcePeer").Text(), ByteOrder)
+                )
+        )
+        {
+            Parameters = [("partition", partition)],
+            IsShared = true,
+            IsImported = true,
+            Needs = [ReadPermission.AnyService, ReadPermission.AnyNode],
         };
 }

@@ -1,12 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
-using Praetor.Files;
 using Praetor.Foundation.Text;
-using Praetor.Platform.Files;
 using Praetor.Processes.Children;
 using Praetor.Renderer.Queries;
-using Praetor.Renderer.Settings;
-using Praetor.Renderer.Writing;
-using Praetor.RestClient;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Values;
@@ -14,8 +9,7 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Functions;
 
 /// <summary>
-/// The functions that run programs, write files or print. They do so in every pass, also in one whose output is thrown
-/// away.
+/// The functions that run programs or print. They do so in every pass, also in one whose output is thrown away.
 /// </summary>
 internal static class EffectFunctions
 {
@@ -49,14 +43,6 @@ internal static class EffectFunctions
                 "plugin",
                 [GoType.String, GoType.String],
                 (run, all) => Plugin([.. all.Cast<string>()], time, run.Cancellation)
-            )
-            {
-                IsVariadic = true,
-            },
-            new(
-                "writeToFile",
-                [.. Enumerable.Repeat(GoType.String, 5)],
-                static (_, all) => WriteToFile([.. all.Cast<string>()])
             )
             {
                 IsVariadic = true,
@@ -113,70 +99,5 @@ internal static class EffectFunctions
                 $"exec {name}: {(failure is IOException ? failure.Message : $"did not finish in {GoDuration.From(PluginTimeMax)}")}"
             );
         }
-    }
-
-    private static string WriteToFile(string[] arguments)
-    {
-        if (arguments is not [var path, var user, var group, var mode, .. { Length: <= 1 } flags, var text])
-        {
-            throw new TemplateException(
-                $"writeToFile: wrong number of arguments, expected 5 or 6, but got {arguments.Length}"
-            );
-        }
-
-        try
-        {
-            var (bits, owner) = (Setting.ParseMode(mode), FileOwner.Named(user, group));
-            path = HostPath.ResolveParents(path);
-            var appends = string.Concat(flags).Contains("append", StringComparison.Ordinal);
-            if (!appends && Path.GetDirectoryName(path) is { Length: > 0 } directory)
-            {
-                DestinationFile.CreateParentDirectory(directory);
-            }
-
-            using var file = OpenUnlessLink(path, appends ? FileMode.Append : FileMode.OpenOrCreate);
-            if (!appends && file.CanSeek && file.Length > 0)
-            {
-                file.SetLength(0);
-            }
-
-            owner.Give(file.SafeFileHandle);
-            if (!OperatingSystem.IsWindows())
-            {
-                File.SetUnixFileMode(file.SafeFileHandle, bits);
-            }
-
-            file.Write(
-                GoString.ToBytes(
-                    string.Concat(flags).Contains("newline", StringComparison.Ordinal) ? text + "\n" : text
-                )
-            );
-            return "";
-        }
-        catch (Exception failure)
-            when (failure is IOException or UnauthorizedAccessException or FormatException or ArgumentException)
-        {
-            throw new TemplateException(
-                failure is FormatException ? failure.Message : FileFailure.Opening(path, failure)
-            );
-        }
-    }
-
-    /// <summary>
-    /// Rejects symbolic links, with which the directory's owner could make this process overwrite any file. .NET cannot
-    /// ask the kernel not to follow a link.
-    /// </summary>
-    private static FileStream OpenUnlessLink(string path, FileMode mode)
-    {
-        var named = new FileInfo(path);
-        var expected = Path.Combine(HostPath.Resolve(named.DirectoryName ?? "/"), named.Name);
-        var file = named.LinkTarget is null ? DestinationFile.OpenPrivately(expected, mode) : null;
-        if (file is not null && (HostPath.ResolvePath(file.SafeFileHandle) ?? expected) == expected)
-        {
-            return file;
-        }
-
-        file?.Dispose();
-        throw new TemplateException($"open {path}: it is a symbolic link");
     }
 }

@@ -7,6 +7,7 @@ using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Settings;
 using Praetor.Renderer.Vault;
+using Praetor.Renderer.Writing;
 using Praetor.RestClient;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
@@ -54,7 +55,8 @@ internal sealed class RendererFunctions
         }
     }
 
-    public FunctionSet Create(TemplateSettings template, TemplateQueries queries)
+    /// <param name="files">Receives the calls of <c>writeToFile</c>.</param>
+    public FunctionSet Create(TemplateSettings template, TemplateQueries queries, List<ExtraFile> files)
     {
         var functions = _common.All.Aggregate(new FunctionSet(), static (set, function) => set.Add(function));
         KeyFunctions.AddTo(functions, queries);
@@ -75,6 +77,26 @@ internal sealed class RendererFunctions
                 [],
                 (run, _) => (scratch = scratch.Run == run ? scratch : (run, Scratch.Create())).Value
             )
+        );
+
+        functions.Add(
+            new TemplateFunction(
+                "writeToFile",
+                [.. Enumerable.Repeat(GoType.String, 5)],
+                (_, all) =>
+                {
+                    // An output with placeholders is discarded, and its arguments may be invalid.
+                    if (queries.Awaited.Count == 0)
+                    {
+                        files.Add(ExtraFile.Parse([.. all.Cast<string>()]));
+                    }
+
+                    return "";
+                }
+            )
+            {
+                IsVariadic = true,
+            }
         );
 
         foreach (

@@ -1,6 +1,7 @@
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Functions;
 using Praetor.Renderer.Settings;
+using Praetor.Renderer.Writing;
 using Praetor.Templates;
 
 namespace Praetor.Renderer.Passes;
@@ -11,11 +12,15 @@ namespace Praetor.Renderer.Passes;
 /// </summary>
 internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table, RendererFunctions functions)
 {
+    private readonly List<ExtraFile> _files = [];
     private Template? _parsed;
 
     public TemplateSettings Settings => settings;
 
     public TemplateQueries Queries { get; } = new(table);
+
+    /// <summary>The calls of <c>writeToFile</c> in the last execution.</summary>
+    public IReadOnlyList<ExtraFile> Files => [.. _files];
 
     /// <summary>
     /// Executes the template with the available responses. Returns the output, or null if a query has no response yet.
@@ -30,9 +35,10 @@ internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table
         );
         using var cancelled = cancellationToken.Register(deadline.Cancel);
         Queries.BeginExecution();
+        _files.Clear();
         try
         {
-            _parsed ??= Template.Parse(settings.Text, functions.Create(settings, Queries), settings.Options);
+            _parsed ??= Template.Parse(settings.Text, functions.Create(settings, Queries, _files), settings.Options);
             var text = _parsed.Execute(dot: null, deadline.Token);
             Queries.EndExecution();
             return Queries.Awaited.Count == 0 ? text : null;

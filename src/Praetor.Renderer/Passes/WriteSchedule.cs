@@ -1,10 +1,11 @@
 using Praetor.Foundation.Loops;
 using Praetor.Renderer.Settings;
+using Praetor.Renderer.Writing;
 
 namespace Praetor.Renderer.Passes;
 
-/// <summary>The complete output of a template, as a Go string.</summary>
-internal sealed record TemplateOutput(TemplateSettings Template, string Text);
+/// <summary>The complete output of a template, as a Go string, with its calls of <c>writeToFile</c>.</summary>
+internal sealed record TemplateOutput(TemplateSettings Template, string Text, IReadOnlyList<ExtraFile> Files);
 
 /// <summary>
 /// Decides when outputs are written (quiescence): at once until every template has been rendered, and from then on by
@@ -29,14 +30,19 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
 
     /// <summary>Takes the result of an execution, which replaces the one that is held.</summary>
     /// <param name="text">Null if the output is incomplete, or the execution has failed.</param>
-    public void Offer(TemplateSettings template, string? text, TimeSpan now)
+    public void Offer(TemplateSettings template, string? text, TimeSpan now, IReadOnlyList<ExtraFile>? files = null)
     {
         var wait = IsAllRendered ? template.Wait : default;
         // An incomplete output keeps the deadline too, so that constantly changing data cannot extend the maximum wait.
         var deadline = _held.GetValueOrDefault(template)?.Deadline ?? now + wait.Max;
         if (text is not null || _held.ContainsKey(template))
         {
-            _held[template] = new Held(text, now + wait.Min < deadline ? now + wait.Min : deadline, deadline);
+            _held[template] = new Held(
+                text,
+                files ?? [],
+                now + wait.Min < deadline ? now + wait.Min : deadline,
+                deadline
+            );
         }
     }
 
@@ -49,7 +55,7 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
             if (_held.GetValueOrDefault(template) is { Text: { } text } held && held.Due <= now)
             {
                 _held.Remove(template);
-                due.Add(new TemplateOutput(template, text));
+                due.Add(new TemplateOutput(template, text, held.Files));
             }
         }
 
@@ -71,12 +77,12 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
     /// </summary>
     public void Retry(IEnumerable<TemplateOutput> unwritten, TimeSpan now)
     {
-        foreach (var (template, text) in unwritten)
+        foreach (var (template, text, files) in unwritten)
         {
             var due = now + Retries.After(_failures[template] = _failures.GetValueOrDefault(template) + 1);
-            _held[template] = new Held(text, due, due);
+            _held[template] = new Held(text, files, due, due);
         }
     }
 
-    private sealed record Held(string? Text, TimeSpan Due, TimeSpan Deadline);
+    private sealed record Held(string? Text, IReadOnlyList<ExtraFile> Files, TimeSpan Due, TimeSpan Deadline);
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Praetor.RestClient;
+using Praetor.RestClient.Acl;
 using Praetor.RestClient.Requests;
 
 namespace Praetor.Renderer.Queries;
@@ -28,6 +29,12 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
     /// <summary>What a token needs to see all results; null if ACLs do not filter the results.</summary>
     public string? Permission { get; init; }
 
+    /// <summary>An empty result is an error if the token lacks one of these permissions.</summary>
+    public IReadOnlyList<ReadPermission> Needs { get; set; } = [];
+
+    /// <summary>Whether the result has the records of cluster peers even without the parameter <c>peer</c>.</summary>
+    public bool IsImported { get; init; }
+
     protected string Path { get; set; } = path;
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
@@ -50,33 +57,52 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
             throw ApiException.NotFromAgent();
         }
 
-        return new Reading(response.Status == EmptyStatus ? [] : response.RequireOk().Body, response.Index)
+        var body = response.Status == EmptyStatus ? [] : response.RequireOk().Body;
+        if (Needs.Count > 0 && IsEmpty(body))
         {
-            Filtering = DescribeFiltering(response, hasToken: servers.Consul.Transport.Secret.Length > 0),
+            await RequirePermissionsAsync(servers, response, cancellationToken);
+        }
+
+        return new Reading(body, response.Index)
+        {
+            Filtering =
+                response.IsFiltered && Permission is not null
+                    ? $"ACLs have removed results. To see all results, the token needs {Permission}"
+                    : null,
         };
     }
 
-    /// <summary>The agent does not tell a client without a token that it has removed results.</summary>
-    internal string? DescribeFiltering(ApiResponse response, bool hasToken)
-    {
-        if (Permission is null)
-        {
-            return null;
-        }
-
-        if (response.IsFiltered)
-        {
-            return $"ACLs have removed results. To see all results, the token needs {Permission}";
-        }
-
-        var isEmpty = response.Body.Length <= 5 && response.Text.Trim() is "" or "[]" or "{}" or "null";
-        return !hasToken && response.DeniesByDefault && isEmpty
-            ? "the result is empty, and ACLs may be the cause: no token is set, and the cluster denies by default. "
-                + $"Set CONSUL_HTTP_TOKEN or consul.token_file to a token with {Permission}"
-            : null;
-    }
-
     public override object? Decode(byte[] body) => JsonRecords.Parse(body, decode);
+
+    protected static bool IsEmpty(byte[]? body) =>
+        body.AsSpan().Trim(" \r\n"u8) is var text
+        && (text.IsEmpty || text.SequenceEqual("[]"u8) || text.SequenceEqual("{}"u8) || text.SequenceEqual("null"u8));
+
+    /// <summary>Empty if the request does not have the parameter.</summary>
+    protected string GetParameter(string parameter) =>
+        Parameters.FirstOrDefault(it => it.Name == parameter).Value ?? "";
+
+    private async Task RequirePermissionsAsync(
+        Servers servers,
+        ApiResponse response,
+        CancellationToken cancellationToken
+    )
+    {
+        // Consul logs an error for each ACL request while ACLs are disabled.
+        if (servers.MayHaveAcls || response.DeniesByDefault || response.IsFiltered)
+        {
+            servers.MayHaveAcls = await ListPermissions.RequireAsync(
+                new EmptyList(Needs)
+                {
+                    Datacenter = GetParameter("dc"),
+                    IsImported = IsImported || GetParameter("peer").Length > 0,
+                    IsFiltered = response.IsFiltered,
+                },
+                hasToken: servers.Consul.Transport.Secret.Length > 0,
+                request => servers.QueryConsulAsync(request, cancellationToken)
+            );
+        }
+    }
 
     private Task<ApiResponse> SendAsync(Servers servers, ReadOptions options, CancellationToken cancellationToken)
     {

@@ -38,6 +38,9 @@ internal sealed class Servers : IDisposable
     /// <summary>The settings <c>max_stale</c> and <c>block_query_wait</c>.</summary>
     public (TimeSpan StaleMax, TimeSpan Wait) Blocking { get; }
 
+    /// <summary>False after the agent has said that ACLs are disabled. A race only causes an additional request.</summary>
+    public bool MayHaveAcls { get; set; } = true;
+
     /// <summary>Sends a request, and returns the response whatever its status.</summary>
     /// <param name="wait">How long the server may hold the request, without its jitter.</param>
     /// <exception cref="ApiException">The request fails or times out.</exception>

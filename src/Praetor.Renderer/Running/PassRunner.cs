@@ -86,7 +86,7 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
             }
             else
             {
-                schedule.Offer(template.Settings, Execute(template, stopping), began);
+                schedule.Offer(template.Settings, Execute(template, stopping), began, template.Files);
             }
         }
 

@@ -27,14 +27,14 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
 
     /// <summary>Replaces the level and the outputs. No other task may log during this call.</summary>
     /// <exception cref="RendererException">A setting is wrong, or the file cannot be opened.</exception>
-    public void Configure(SettingValues values)
+    public void Configure(SettingValues values, bool writesFile = true)
     {
         var name = values.Text("log_level").ToUpperInvariant();
         _level = Array.IndexOf(Levels, name) is >= 0 and var level
             ? (LogLevel)level
             : throw Wrong($"invalid log level {GoQuote.Quote(name)}, valid log levels are {string.Join(", ", Levels)}");
         Dispose();
-        _file = values.Text("log_file.path") is { Length: > 0 } path ? OpenFile(path, values) : null;
+        _file = writesFile && values.Text("log_file.path") is { Length: > 0 } path ? OpenFile(path, values) : null;
         if (values.IsOn("syslog"))
         {
             var facility = values.Text("syslog.facility");

@@ -22,6 +22,7 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
     );
     private static readonly GoType Result = Parts with { Fields = [.. Parts.Fields, new GoField("Data", GoType.Any)] };
 
+    private readonly SecretTimer _timer = new();
     private string? _pem;
     private bool _isIssued;
 
@@ -38,22 +39,33 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
                 ? servers.Vault.Times.UntilReplacement(leaf.NotBefore, leaf.NotAfter, servers.Time.GetUtcNow())
                 : TimeSpan.Zero;
 
+        // A certificate has a lease if its role sets generate_lease.
+        var hasLostOwner = await _timer.HasLostOwnerAsync(servers.Vault, cancellationToken);
+        if (!hasLostOwner && _timer.FindPause(servers.Time) is { } rest)
+        {
+            return new Reading(null, index + 1, rest);
+        }
+
         _pem ??=
             WrittenText() is var text && PemBundle.Parse(text).IsIssuedTo((string?)pairs["common_name"]) ? text : "";
-        if (ComputeTimeLeft(_pem) <= TimeSpan.Zero)
+        if (hasLostOwner || ComputeTimeLeft(_pem) <= TimeSpan.Zero)
         {
-            var issued = Parse(
-                VaultAccess.GetBody(await servers.Vault.SendAsync(path, pairs, token: null, cancellationToken), path),
-                BuildPem
+            var token = await servers.Vault.TokenAsync(logsInAgain: false, cancellationToken);
+            var response = VaultAccess.GetBody(
+                await servers.Vault.SendAsync(path, pairs, token, cancellationToken),
+                path
             );
+            var issued = Parse(response, BuildPem);
             _pem =
                 PemBundle.Parse(issued).Certificates.Count > 0
                     ? issued
                     : throw new ApiException($"/v1/{path} returned no certificate");
             _isIssued = true;
+            _timer.Own(response, token);
         }
 
-        return new Reading(Encoding.UTF8.GetBytes(_pem), index + 1, LeaseTimes.Bounded(ComputeTimeLeft(_pem)));
+        var pause = _timer.Schedule(LeaseTimes.Bounded(ComputeTimeLeft(_pem)), servers.Time);
+        return new Reading(Encoding.UTF8.GetBytes(_pem), index + 1, pause);
     }
 
     /// <summary>

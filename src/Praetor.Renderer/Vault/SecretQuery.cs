@@ -13,7 +13,7 @@ namespace Praetor.Renderer.Vault;
 
 /// <summary>
 /// A secret that is read, or that a write returns. Its lease is renewed for as long as Vault allows; then it is fetched
-/// again.
+/// again. A leased secret is also fetched again when the Vault token changes.
 /// </summary>
 internal sealed class SecretQuery : Query
 {
@@ -51,6 +51,7 @@ internal sealed class SecretQuery : Query
 
     private readonly string _path;
     private readonly JsonObject? _pairs;
+    private readonly SecretTimer _timer = new();
     private Lease? _lease;
 
     /// <param name="path">Without outer slashes.</param>
@@ -81,12 +82,19 @@ internal sealed class SecretQuery : Query
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
     {
-        var (vault, lease) = (servers.Vault, _lease);
+        var vault = servers.Vault;
+        var hasLostOwner = await _timer.HasLostOwnerAsync(vault, cancellationToken);
+        if (!hasLostOwner && _timer.FindPause(servers.Time) is { } rest)
+        {
+            return new Reading(null, index + 1, rest);
+        }
+
+        var lease = hasLostOwner ? null : _lease;
         _lease = null;
         if (lease is not null && await RenewAsync(vault, lease, cancellationToken) is { Ticks: > 0 } granted)
         {
             _lease = LeaseTimes.IsEnding(lease.Duration, granted) ? null : lease;
-            return new Reading(null, index + 1, LeaseTimes.UntilRenewal(granted));
+            return new Reading(null, index + 1, _timer.Schedule(LeaseTimes.UntilRenewal(granted), servers.Time));
         }
 
         var body = await FetchAsync(vault, cancellationToken);
@@ -104,7 +112,7 @@ internal sealed class SecretQuery : Query
         var pause = _lease is { } fresh
             ? LeaseTimes.UntilRenewal(fresh.Duration)
             : Parse(body, json => vault.Times.UntilReading(json, servers.Time.GetUtcNow(), Random.Shared.NextDouble()));
-        return new Reading(body, index + 1, pause);
+        return new Reading(body, index + 1, _timer.Schedule(pause, servers.Time));
     }
 
     public override object? Decode(byte[] body) => Parse(body, static json => ReadRecord(Secret, json));
@@ -136,10 +144,14 @@ internal sealed class SecretQuery : Query
         var mount = await vault.VersionedMountAsync(_path, cancellationToken);
         var path = mount is null ? _path : VersionedPath(_path, mount, "data");
         var body = mount is null || _pairs is null ? _pairs : new JsonObject { ["data"] = _pairs.DeepClone() };
-        var response = await vault.SendAsync(path, body, token: null, cancellationToken);
-        return body is null && response.Status == HttpStatusCode.NotFound
-            ? throw new ApiException($"no secret exists at {path}")
-            : VaultAccess.GetBody(response, path);
+        var token = await vault.TokenAsync(logsInAgain: false, cancellationToken);
+        var response = await vault.SendAsync(path, body, token, cancellationToken);
+        var secret =
+            body is null && response.Status == HttpStatusCode.NotFound
+                ? throw new ApiException($"no secret exists at {path}")
+                : VaultAccess.GetBody(response, path);
+        _timer.Own(secret, token);
+        return secret;
     }
 
     /// <summary>Vault's JSON has the names of the fields in snake case.</summary>

@@ -40,8 +40,11 @@ internal sealed class TokenRenewal(ILogger log) : Query("vault.token", ServerKin
         {
             // The queries report it if the token does not work either.
             log.LogTokenNotRenewed(response.Text.Trim());
-            (_rejected, _logsInAgain) = (token, vault.LogsIn);
-            return new Reading(null, index + 1, LookInterval);
+            // Each login replaces all leased secrets. A token that was never renewable, such as a batch token, is
+            // therefore used for most of its lifetime.
+            var untilLogin = vault.LogsIn && _lease == TimeSpan.Zero ? vault.UntilNextLogin : LookInterval;
+            (_rejected, _logsInAgain) = (token, vault.LogsIn && untilLogin is not null);
+            return new Reading(null, index + 1, LeaseTimes.Bounded(untilLogin ?? LookInterval));
         }
 
         var granted = JsonRecords.Parse(VaultAccess.GetBody(response, Path), LeaseTimes.GetLease);

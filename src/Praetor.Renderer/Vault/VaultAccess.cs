@@ -35,16 +35,17 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     /// <summary>Whether the token comes from a login, which can be repeated.</summary>
     public bool LogsIn => GivenToken().Length == 0 && Role.Length > 0;
 
+    /// <summary>The time until two thirds of the last login's lease have passed. Null if its token never expires.</summary>
+    public TimeSpan? UntilNextLogin =>
+        _login.Lease > TimeSpan.Zero ? LeaseTimes.UntilRenewal(_login.Lease) - time.GetElapsedTime(_login.At) : null;
+
     private (string Given, string Usable)? Unwrapped =>
         _token is { Given.Length: > 0 } token && token.Given != token.Usable ? token : null;
 
     private string Role => values.Text("vault.k8s_auth_role_name");
 
     // TokenRenewal decides when to log in again, if it runs.
-    private bool IsLoginExpiring =>
-        _login.Lease > TimeSpan.Zero
-        && !TokenRenewal.IsWanted(values)
-        && time.GetElapsedTime(_login.At) >= LeaseTimes.UntilRenewal(_login.Lease);
+    private bool IsLoginExpiring => !TokenRenewal.IsWanted(values) && UntilNextLogin <= TimeSpan.Zero;
 
     /// <summary>Returns the body of a successful response, and throws for any other status.</summary>
     public static byte[] GetBody(ApiResponse response, string path) =>

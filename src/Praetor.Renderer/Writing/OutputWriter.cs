@@ -73,12 +73,58 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
             Attempt(
                 output.Template,
                 faults,
-                () =>
-                    changed.AddRange(Write(output.Template, output.Text) is { } file ? [new Change(output, file)] : [])
+                () => changed.AddRange(WriteWithExtraFiles(output, faults) is { } change ? [change] : [])
             );
         }
 
         return changed;
+    }
+
+    /// <summary>
+    /// Writes the files of <c>writeToFile</c> and then the destination, and restores those files if a write fails.
+    /// Returns null if the destination has its text already.
+    /// </summary>
+    private Change? WriteWithExtraFiles(TemplateOutput output, List<(TemplateSettings, string)> faults)
+    {
+        var (template, undo) = (output.Template, new Stack<Action>());
+        try
+        {
+            foreach (var extra in flags.IsDry ? [] : output.Files)
+            {
+                ChangeExtraFile(template, $"writeToFile {GoQuote.Quote(extra.Name)}", () => extra.Write(undo));
+            }
+
+            return Write(template, output.Text) is { } file ? new Change(output, file, undo) : null;
+        }
+        catch (RendererException)
+        {
+            RestoreExtraFiles(template, undo, faults);
+            throw;
+        }
+    }
+
+    private static void RestoreExtraFiles(
+        TemplateSettings template,
+        Stack<Action> undo,
+        List<(TemplateSettings, string)> faults
+    )
+    {
+        while (undo.TryPop(out var restore))
+        {
+            Attempt(template, faults, () => ChangeExtraFile(template, "restoring a file of writeToFile", restore));
+        }
+    }
+
+    private static void ChangeExtraFile(TemplateSettings template, string operation, Action change)
+    {
+        try
+        {
+            change();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new RendererException($"error rendering {template}: {operation}: {failure.Message}");
+        }
     }
 
     /// <summary>Null if the file has this text already.</summary>
@@ -116,6 +162,12 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
         var validation = changed.FirstOrDefault()?.Output.Template.Validation;
         var fault = validation is null ? null : await starter.RunAsync(validation);
         changed.ForEach(it => Attempt(it.Output.Template, faults, fault is null ? it.File.Keep : it.File.PutBack));
+        // Restore in reverse order, because several templates may have written the same file.
+        foreach (var change in fault is null ? [] : Enumerable.Reverse(changed))
+        {
+            RestoreExtraFiles(change.Output.Template, change.Undo, faults);
+        }
+
         if (fault is not null && changed is [{ Output.Template: var template }])
         {
             faults.Add(
@@ -154,5 +206,6 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
         return errors;
     }
 
-    private sealed record Change(TemplateOutput Output, DestinationFile File);
+    /// <param name="Undo">Restores the files of <c>writeToFile</c>.</param>
+    private sealed record Change(TemplateOutput Output, DestinationFile File, Stack<Action> Undo);
 }

@@ -84,7 +84,7 @@ public sealed class KvApi
         var request = ApiRequest.Get(Path(prefix), options).With("recurse", "");
         var response = await _transport.SendAsync(request, cancellationToken);
         return response.Status == HttpStatusCode.NotFound
-            ? new ReadResult<IReadOnlyList<DirEntry>>([], response.Index)
+            ? new ReadResult<IReadOnlyList<DirEntry>>([], response.Index) { IsFiltered = response.IsFiltered }
             : response.List<DirEntry>();
     }
 

@@ -13,6 +13,8 @@ namespace Praetor.Templates.Library;
 /// </summary>
 public static class JsonValues
 {
+    private const long ExactFloatMax = 1L << 53;
+
     /// <summary>Go's <c>json.Number</c>: a string that JSON writes as a number.</summary>
     public static readonly GoType NumberType = GoType.String.Named(
         "json.Number",
@@ -38,6 +40,7 @@ public static class JsonValues
 
     /// <summary>
     /// Objects become <see cref="GoType.AnyMap"/>, arrays <see cref="GoType.AnyList"/>, and numbers <c>float64</c>.
+    /// An integer beyond 2^53 stays an integer, because <c>float64</c> would change its digits.
     /// </summary>
     /// <param name="json">One value, in UTF-8.</param>
     /// <param name="keepsNumbers">Whether numbers are of <see cref="NumberType"/> instead.</param>
@@ -95,6 +98,16 @@ public static class JsonValues
                 if (keepsNumbers)
                 {
                     return new GoNamed(NumberType, digits);
+                }
+
+                if (reader.TryGetInt64(out var whole) && whole is > ExactFloatMax or < -ExactFloatMax)
+                {
+                    return (nint)whole;
+                }
+
+                if (reader.TryGetUInt64(out var unsigned) && unsigned > long.MaxValue)
+                {
+                    return unsigned;
                 }
 
                 if (GoNumber.ParseFloat(digits, out var number) == GoNumberFault.None)

@@ -40,13 +40,10 @@ def test_templates_with_acls_odd_names_and_mounts(acl_agent):
     assert "ACL" not in log, "a token that can read everything causes no warning"
 
     upstream = '{{ range service "api" }}{{ .Port }}{{ end }}'
-    got, log = render(upstream, acl_agent.create_token('service "api" { policy = "read" }')["SecretID"])
-    assert got == "" and re.search(r'\[WARN\].*ACLs have removed results.*service:read on "api", and node:read', log), (
-        f"a filtered query is a warning: {log}"
-    )
-    got, log = render(upstream, "")
-    assert got == "" and re.search(r'\[WARN\].*no token is set.*service:read on "api"', log), (
-        f"a missing token causes a warning: {log}"
+    rules = 'service "api" { policy = "read" } node_prefix "" { policy = "read" }'
+    got, log = render("{{ range services }}{{ .Name }}{{ end }}", acl_agent.create_token(rules)["SecretID"])
+    assert got == "api" and re.search(r"\[WARN\].*ACLs have removed results.*service:read on every service", log), (
+        f"a partly filtered query is a warning: {log}"
     )
 
     source, mounted = write_file(f"{directory}/in", upstream), write_file(f"{directory}/etc/hosts", "")

@@ -178,6 +178,18 @@ public sealed class LibraryTests
         Assert.Throws<TemplateException>(() => PrivateKey.Read(key.ExportSubjectPublicKeyInfoPem()));
     }
 
+    /// <summary>Bug: <c>parseJSON</c> rounded an ID of 64 bits.</summary>
+    [Theory]
+    [InlineData("parseJSON", "[9007199254740993,-9007199254740993,18446744073709551615]")]
+    [InlineData("sprig_fromJson", "[9007199254740993]")]
+    [InlineData("parseYAML", "[2592000,9007199254740993,18446744073709551615]")]
+    public void Large_integer_keeps_its_digits(string function, string json)
+    {
+        var template = Template.Parse($"{{{{ {function} `{json}` }}}}", SampleLibrary.Functions());
+
+        Assert.Equal(json.Replace(',', ' '), template.Execute(null, CancellationToken.None));
+    }
+
     [Theory]
     [InlineData("""{{cancel | regexMatch "a+b"}}""")]
     [InlineData("""{{cancel | regexReplaceAll "a+b" ""}}""")]
