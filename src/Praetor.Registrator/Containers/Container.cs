@@ -71,6 +71,18 @@ internal sealed record Container
     /// </summary>
     public TimeSpan? StopsUntil { get; init; }
 
+    /// <summary>
+    /// Whether the container only holds the network of a Podman pod. Podman's Docker API does not say so, but Podman
+    /// names such a container after the pod's short ID or name, and runs it from a pause image or without an image.
+    /// </summary>
+    public bool IsPodInfra =>
+        Name.Split('-') is [var pod, .., "infra"]
+        && (
+            Image.Length == 0
+            || Image.Contains("pause", StringComparison.Ordinal)
+            || (pod.Length == ShortIdLength && pod.All(char.IsAsciiHexDigitLower))
+        );
+
     public string ShortId => Shorten(Id);
 
     public static string Shorten(string id) => id[..Math.Min(id.Length, ShortIdLength)];
@@ -120,7 +132,8 @@ internal sealed record Container
                 ? four
                 : network.Value["GlobalIPv6Address"].Text
             where address.Length > 0
-            orderby network.Name != "bridge", network.Name != mode
+            // Other containers cannot connect to an address in Swarm's network ingress.
+            orderby network.Name == "ingress", network.Name != "bridge", network.Name != mode
             select (network.Name, address),
         ];
 }

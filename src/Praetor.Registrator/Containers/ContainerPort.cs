@@ -12,6 +12,9 @@ internal sealed record ContainerPort(int Number, bool IsUdp)
     /// </summary>
     public bool IsDirect { get; init; }
 
+    /// <summary>Whether the container's own configuration lists the port.</summary>
+    public bool IsExposed { get; init; }
+
     /// <summary>The port of its first binding on the host; null if it is not published.</summary>
     public int? HostPort { get; init; }
 
@@ -24,9 +27,10 @@ internal sealed record ContainerPort(int Number, bool IsUdp)
     public static IReadOnlyList<ContainerPort> ParseAll(EngineJson exposed, EngineJson bindings)
     {
         var forwarded = bindings.Members.Select(static port => port.Name).ToHashSet(StringComparer.Ordinal);
+        var own = exposed.Members.Select(static port => port.Name).ToHashSet(StringComparer.Ordinal);
         return
         [
-            .. from name in exposed.Members.Select(static port => port.Name).Union(forwarded)
+            .. from name in own.Union(forwarded)
             let number = ParseNumber(name.Split('/')[0])
             where number is not null
             let binding = bindings[name].Items.FirstOrDefault()
@@ -34,6 +38,7 @@ internal sealed record ContainerPort(int Number, bool IsUdp)
             select new ContainerPort(number.Value, name.EndsWith("/udp", StringComparison.Ordinal))
             {
                 IsDirect = !forwarded.Contains(name),
+                IsExposed = own.Contains(name),
                 HostPort = ParseNumber(binding["HostPort"].Text),
                 HostAddress = binding["HostIp"].Text is not ("0.0.0.0" or "::") and var address ? address : "",
             },

@@ -14,11 +14,15 @@ internal sealed class WantedServices
     private readonly Machine _machine;
     private readonly string _hostAddress;
 
+    // The containers that use another container's network, by the ID of that container.
+    private readonly ILookup<string?, Container> _borrowers;
+
     /// <param name="now">The time on the clock that <see cref="KnownContainers.Observe"/> uses.</param>
     public WantedServices(KnownContainers containers, ServiceOptions options, Machine machine, TimeSpan now)
     {
         (_containers, _options, _machine) = (containers, options, machine);
         _hostAddress = machine.AddressBeside(containers.Running);
+        _borrowers = containers.Running.ToLookup(it => FindLender(it)?.Id);
         // If two containers have the same SERVICE_ID, the one that started last gets the service.
         foreach (var container in containers.Running.OrderByDescending(static it => it.StartedAt))
         {
@@ -38,7 +42,18 @@ internal sealed class WantedServices
 
     private void Add(Container container)
     {
-        var ports = container.Ports.ToLookup(port => _options.IsInternal || port.IsDirect || port.HostPort is not null);
+        if (container.Ports.Count == 0)
+        {
+            Ignore(container, "no published ports");
+        }
+
+        var borrowed = container.Ports.Where(port => BelongsToAnother(container, port)).ToList();
+        borrowed.ForEach(port =>
+            Ignore(container, $"port {port.Number} belongs to its pod; set SERVICE_{port.Number}_NAME to register it")
+        );
+        var ports = container
+            .Ports.Except(borrowed)
+            .ToLookup(port => _options.IsInternal || port.IsDirect || port.HostPort is not null);
         foreach (var port in ports[false])
         {
             Ignore(container, $"port {port.Number} not published on host");
@@ -65,6 +80,51 @@ internal sealed class WantedServices
             }
         }
     }
+
+    /// <summary>
+    /// Podman reports a pod's published ports for each container in the pod. Such a port belongs to the containers that
+    /// name a service for it, or else to those that expose it.
+    /// </summary>
+    private bool BelongsToAnother(Container container, ContainerPort port)
+    {
+        if (port.IsDirect || NamesService(container, port))
+        {
+            return false;
+        }
+
+        if (container.IsPodInfra || (SharesNetwork(container) && !port.IsExposed))
+        {
+            return true;
+        }
+
+        var network = FindLender(container) ?? container;
+        return _borrowers[network.Id]
+            .Append(network)
+            .Any(other =>
+                other.Ports.Any(it =>
+                    it.Number == port.Number && it.IsUdp == port.IsUdp && !it.IsDirect && NamesService(other, it)
+                )
+            );
+    }
+
+    private static bool NamesService(Container container, ContainerPort port) =>
+        new PortSettings(container, port.Number) is var settings
+        && settings["name"] is not null
+        && (
+            settings.HasOwnName
+            || port.IsExposed
+            || !SharesNetwork(container)
+            || !container.Ports.Any(static it => it.IsExposed)
+        );
+
+    private static bool SharesNetwork(Container container) =>
+        container.NetworkMode.StartsWith(SharedNetwork, StringComparison.Ordinal);
+
+    /// <summary>The container whose network this container uses. Null if there is none, or if it is unknown.</summary>
+    private Container? FindLender(Container container) =>
+        SharesNetwork(container) && container.NetworkMode[SharedNetwork.Length..] is var other
+            ? _containers.Find(other) ?? _containers.Running.FirstOrDefault(it => it.Name == other)
+            : null;
 
     /// <summary>
     /// Whether the ID is safe in the URL path of a deregistration. The agent redirects or rejects a path with control
@@ -117,11 +177,10 @@ internal sealed class WantedServices
     /// <summary>Empty for the node's address; null if the port cannot be reached.</summary>
     private string? ChooseAddress(Container container, ContainerPort port, PortSettings settings)
     {
-        if (container.NetworkMode.StartsWith(SharedNetwork, StringComparison.Ordinal))
+        // A published port is registered with its number on the host, which needs an address of the host.
+        if (SharesNetwork(container) && (port.HostPort is null || _options.IsInternal))
         {
-            var other = container.NetworkMode[SharedNetwork.Length..];
-            var lender = _containers.Find(other) ?? _containers.Running.FirstOrDefault(it => it.Name == other);
-            return lender is null ? null : FindOwnAddress(lender, settings);
+            return FindLender(container) is { } lender ? FindOwnAddress(lender, settings) : null;
         }
 
         if (container.Labels.GetValueOrDefault(_options.AddressLabel) is { Length: > 0 } label)

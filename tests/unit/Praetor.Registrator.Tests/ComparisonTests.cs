@@ -115,7 +115,14 @@ public sealed class ComparisonTests
     [Fact]
     public void Container_that_shares_the_network_of_another_container_uses_its_address()
     {
-        var scene = Running(Plain with { NetworkMode = "container:not-published", Addresses = [] });
+        var scene = Running(
+            Plain with
+            {
+                NetworkMode = "container:not-published",
+                Addresses = [],
+                Ports = [new(80, IsUdp: false) { IsDirect = true, IsExposed = true }],
+            }
+        );
 
         scene.Run(Scene.ReadContainer("not-published"));
         scene.Round();
