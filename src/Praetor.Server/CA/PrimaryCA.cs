@@ -79,6 +79,16 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         Require(!isCrossSigned || state is { CanSign: true, Settings.DisableCrossSigning: false }, NoCrossSigning);
         var pem = await provider.RootAsync(state, cancellationToken);
         var root = RootList.CreateRecord(pem, _issuer.GetDetails(pem), wanted);
+        if (provider is VaultProvider { Common.LeafCertTTL: var leafLifetime } && root.ID != state.Active?.ID)
+        {
+            // Vault signs no certificate that would outlive its issuer.
+            Require(
+                _issuer.GetDetails(pem).Terms.NotAfter - seams.Time.GetUtcNow() > leafLifetime.ToTimeSpan(),
+                $"the root certificate in Vault expires within LeafCertTTL ({leafLifetime}), so Vault could not sign "
+                    + "any leaf certificate. Use a RootPKIPath with a longer-lived root certificate"
+            );
+        }
+
         if (root.ID == state.Active?.ID)
         {
             // The new configuration yields the same root certificate, so keep its intermediates.

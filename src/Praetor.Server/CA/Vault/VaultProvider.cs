@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Acl.Jwt;
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Text;
@@ -13,7 +14,7 @@ namespace Praetor.Server.CA.Vault;
 /// certificate that signs this datacenter's leaf certificates. The provider passes every name to Vault explicitly, so
 /// Vault takes only the public key from a signing request.
 /// </summary>
-internal sealed class VaultProvider : ICAProvider
+internal sealed partial class VaultProvider : ICAProvider
 {
     private const string Role = "leaf-cert";
     private const string Own = "ca/pem";
@@ -87,6 +88,17 @@ internal sealed class VaultProvider : ICAProvider
                 cancellationToken
             );
             root = made["certificate"].Text;
+            // Vault shortens the certificate to the mount's limit without an error.
+            var terms = GetDetails(root).Terms;
+            if (terms.NotAfter - terms.NotBefore < Common.RootCertTTL.ToTimeSpan() - TimeSpan.FromMinutes(1))
+            {
+                LogRootShortened(
+                    _seams.Loggers.CreateLogger<VaultProvider>(),
+                    Config.RootPKIPath,
+                    GoTime.From(terms.NotAfter),
+                    Common.RootCertTTL
+                );
+            }
         }
 
         var chain = await _root.CertificateAsync("ca_chain", cancellationToken) ?? "";
@@ -95,7 +107,12 @@ internal sealed class VaultProvider : ICAProvider
     }
 
     public async ValueTask<string> CrossSignAsync(string root, CancellationToken cancellationToken) =>
-        CertificateIn(await _root.WriteAsync("root/sign-self-issued", [("certificate", root)], cancellationToken));
+        root.AsSpan().Count("BEGIN CERTIFICATE") == 1
+            ? CertificateIn(await _root.WriteAsync("root/sign-self-issued", [("certificate", root)], cancellationToken))
+            : throw new CAException(
+                "Vault can cross-sign only a self-signed root certificate, but another CA has signed the new one. "
+                    + "Change to the built-in provider first, or set ForceWithoutCrossSigning"
+            );
 
     public async ValueTask<PendingIntermediate> NewIntermediateAsync(
         CAState state,
@@ -265,4 +282,12 @@ internal sealed class VaultProvider : ICAProvider
             await _intermediate.TryAsync("DELETE", $"key/{old["key_id"].Text}", null, cancellationToken);
         }
     }
+
+    [LoggerMessage(
+        EventId = 5513,
+        Level = LogLevel.Warning,
+        Message = "Vault has limited the new root certificate in the mount {Mount}. It expires at {End}, although "
+            + "RootCertTTL is {Wanted}. Rotate to a new RootPKIPath whose max_lease_ttl is long enough"
+    )]
+    private static partial void LogRootShortened(ILogger logger, string mount, GoTime end, GoDuration wanted);
 }

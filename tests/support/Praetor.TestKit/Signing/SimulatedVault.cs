@@ -37,6 +37,12 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
     /// <summary>Whether leaves get the names of their requests, as under the role that Consul writes.</summary>
     public bool CopiesNames { get; set; }
 
+    /// <summary>The limit to which Vault shortens every new certificate.</summary>
+    public TimeSpan LifetimeMax { get; set; } = TimeSpan.MaxValue;
+
+    /// <summary>The certificates of an external CA that has signed each mount's own certificate.</summary>
+    public string ChainAbove { get; set; } = "";
+
     /// <summary>Loses a mount with its keys.</summary>
     public void Lose(string mount) => _mounts.Remove(mount);
 
@@ -123,6 +129,8 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
     {
         switch (string.Join('/', route))
         {
+            case "ca_chain" when ChainAbove.Length > 0:
+                return new WebReply(200, Encoding.UTF8.GetBytes($"{mount.Default?.Certificate}\n{ChainAbove}"));
             case "ca/pem" or "ca_chain":
                 return new WebReply(200, Encoding.UTF8.GetBytes(mount.Default?.Certificate ?? ""));
             case "root/generate/internal":
@@ -167,7 +175,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
 
     private CertificateTerms Terms(JsonNode body) =>
         GoDuration.TryParse($"{body["ttl"]}", out var life, out var error)
-            ? new(++_serial, time.GetUtcNow(), time.GetUtcNow() + life.ToTimeSpan())
+            ? new(++_serial, time.GetUtcNow(), time.GetUtcNow() + new[] { life.ToTimeSpan(), LifetimeMax }.Min())
             : throw new FormatException(error);
 
     private sealed class Mount

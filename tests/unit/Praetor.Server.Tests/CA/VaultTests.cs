@@ -3,6 +3,7 @@ using Praetor.Foundation.Storage;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Signing;
 using Praetor.TestKit.Simulation;
 using Xunit;
@@ -11,11 +12,12 @@ using static Praetor.Server.Tests.CA.TestCAs;
 namespace Praetor.Server.Tests.CA;
 
 /// <summary>One server that begins with the built-in provider, and a simulated Vault, in simulated time.</summary>
-public sealed class VaultTests
+public sealed class VaultTests : IDisposable
 {
     private static readonly (string, object?) Token = ("Token", SimulatedVault.RootToken);
 
     private readonly SimWorld _world = new(1);
+    private readonly LogRecorder _log = new();
     private readonly SimulatedVault _vault;
 
     public VaultTests() => _vault = new SimulatedVault(Issuer, _world);
@@ -54,6 +56,43 @@ public sealed class VaultTests
             held.SetResult();
 
             Assert.Null(Validate(await signing, root));
+        });
+
+    /// <summary>Bug: the CA accepted such a root certificate, and could then sign no leaf certificate.</summary>
+    [Fact]
+    public void Root_certificate_that_expires_before_a_leaf_certificate_is_rejected() =>
+        Run(async server =>
+        {
+            _vault.LifetimeMax = TimeSpan.FromHours(71);
+            var rejected = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Token, ("LeafCertTTL", "72h"))));
+            Assert.Contains("expires within LeafCertTTL", rejected.Error?.Text, StringComparison.Ordinal);
+        });
+
+    [Theory]
+    [InlineData(32, true)]
+    [InlineData(4000, false)]
+    public void Root_certificate_that_Vault_has_shortened_is_logged(int daysMax, bool isLogged) =>
+        Run(async server =>
+        {
+            _vault.LifetimeMax = TimeSpan.FromDays(daysMax);
+            await ChangeAsync(server, Vault(Token));
+            Assert.Equal(
+                isLogged,
+                _log.Lines.Any(static it => it.Text.Contains("max_lease_ttl", StringComparison.Ordinal))
+            );
+        });
+
+    /// <summary>Bug: the error was Vault's "trailing PEM data", which names no remedy.</summary>
+    [Fact]
+    public void Rotation_to_a_mount_under_an_external_CA_names_the_remedy() =>
+        Run(async server =>
+        {
+            _vault.ChainAbove = (await ChangeAsync(server, Vault(Token))).RootCert;
+            var rejected = await server.TryAsync(
+                CAMethods.ConfigurationSet,
+                Set(Vault(Token, ("RootPKIPath", "next")))
+            );
+            Assert.Contains("only a self-signed root certificate", rejected.Error?.Text, StringComparison.Ordinal);
         });
 
     [Fact]
@@ -186,6 +225,8 @@ public sealed class VaultTests
         );
     }
 
+    public void Dispose() => _log.Dispose();
+
     private static CAConfiguration Vault(params (string, object?)[] settings) =>
         Config([
             .. settings.UnionBy(
@@ -230,7 +271,7 @@ public sealed class VaultTests
                     CA = ofFiles ?? Config(),
                     CoordinatePeriod = TimeSpan.FromHours(1),
                 };
-                await using var server = await RunningServer.StartAsync(_world, new MemoryDisk(), settings);
+                await using var server = await RunningServer.StartAsync(_world, new MemoryDisk(), settings, _log);
                 server.Web.Respond = Respond;
                 await server.AwaitFirstRoundAsync();
                 await test(server);

@@ -175,9 +175,20 @@ internal sealed class RunningServer : IAsyncDisposable
     }
 
     /// <summary>Starts one whose loops and timers run in a simulated world.</summary>
-    public static async Task<RunningServer> StartAsync(SimWorld world, IDisk disk, ServerSettings? settings = null)
+    public static async Task<RunningServer> StartAsync(
+        SimWorld world,
+        IDisk disk,
+        ServerSettings? settings = null,
+        ILoggerFactory? loggers = null
+    )
     {
-        var server = new RunningServer(settings ?? Settings, static () => [], disk: disk, world: world);
+        var server = new RunningServer(
+            settings ?? Settings,
+            static () => [],
+            disk: disk,
+            loggers: loggers,
+            world: world
+        );
         await server.StartAsync();
         return server;
     }
