@@ -13,6 +13,9 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
     private readonly HttpClient _http = new(new OutgoingHttp(TlsClient.Default) { Redirects = RedirectPolicy.KeepTls });
     private readonly string _shownAddress = UrlSecrets.Remove(address.AbsoluteUri);
 
+    /// <summary>The additional headers of each request.</summary>
+    public IReadOnlyList<(string Name, string Value)> Headers { get; init; } = [];
+
     /// <summary>Sends one encoded export request to the collector.</summary>
     /// <exception cref="IOException">The collector cannot be reached, or rejects the request.</exception>
     public async ValueTask SendAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken)
@@ -22,6 +25,11 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
         try
         {
             using var message = new HttpRequestMessage(HttpMethod.Post, address) { Content = content };
+            foreach (var (name, value) in Headers)
+            {
+                message.Headers.TryAddWithoutValidation(name, value);
+            }
+
             // Only the status counts, and the body may be of any length.
             using var response = await _http.SendAsync(
                 message,

@@ -67,7 +67,16 @@ internal sealed class NodeTelemetry : IDisposable
             ["service.name"] = "consul",
             ["service.namespace"] = config.Node.Datacenter,
         };
-        _otlpMetrics = otlp.Metrics is { } metrics ? new OtlpEndpoint(metrics) : null;
+        // A variable for the whole host must not change how the agent identifies itself.
+        OtlpVariables
+            .ParsePairs(Environment.GetEnvironmentVariable("OTEL_RESOURCE_ATTRIBUTES"))
+            .ForEach(it => _resource.TryAdd(it.Name, it.Value));
+        _otlpMetrics = otlp.Metrics is { } metrics
+            ? new OtlpEndpoint(metrics)
+            {
+                Headers = OtlpVariables.ReadHeaders(Environment.GetEnvironmentVariable, "METRICS"),
+            }
+            : null;
         _tracesAddress = otlp.Traces;
         _statsd = CreateSocket(_config.StatsdAddress, usesTcp: false);
         _statsite = CreateSocket(_config.StatsiteAddress, usesTcp: true);
@@ -126,13 +135,18 @@ internal sealed class NodeTelemetry : IDisposable
             var failures = NewFailures();
             try
             {
-                _spans = new SpanExport(new SpanCollector(_tracesAddress), _resource, Metrics, failures.Report);
+                var headers = OtlpVariables
+                    .ReadHeaders(Environment.GetEnvironmentVariable, "TRACES")
+                    .Select(static it => $"{it.Name}={Uri.EscapeDataString(it.Value)}");
+                var collector = new SpanCollector(_tracesAddress) { Headers = string.Join(',', headers) };
+                _spans = new SpanExport(collector, _resource, Metrics, failures.Report);
             }
-            catch (NotSupportedException failure)
+            catch (Exception failure) when (failure is NotSupportedException or ArgumentException or FormatException)
             {
                 // Continue without traces. OpenTelemetry variables are often set for all programs on a host, and must
                 // not prevent the agent from starting.
-                failures.Report($"no traces are sent: {failure.Message}");
+                var reason = failure is NotSupportedException ? failure.Message : "the OTLP headers are invalid";
+                failures.Report($"no traces are sent: {reason}");
             }
         }
 

@@ -29,3 +29,15 @@ def test_opentelemetry_environment_variables():
     )
     send_traced_request(agent, "ab" * 16)
     wait_until(lambda: collector.has_trace("ab" * 16), "the trace of a client arrives")
+
+
+@pytest.mark.full(reason="it waits for the exporter's interval")
+def test_agent_sends_the_headers_and_resource_attributes_of_its_environment():
+    collector = Collector()
+
+    agent = start_traced_agent(OTEL_EXPORTER_OTLP_HEADERS="x-key=a%20b", OTEL_RESOURCE_ATTRIBUTES="stage=blue%20green")
+    send_traced_request(agent, "ab" * 16)
+
+    wait_until(lambda: len(collector.last_requests) == 2, "metrics and traces arrive", seconds=90)
+    for path, (headers, body) in collector.last_requests.items():
+        assert headers["x-key"] == "a b" and b"blue green" in body, path

@@ -8,9 +8,11 @@ from harness.web import serve_http
 class Collector:
     def __init__(self):
         self.received = []
+        self.last_requests = {}
         serve_http(self.respond, (get_address(), 4318))
 
     def respond(self, request):
+        self.last_requests[request.path] = (request.headers, request.body)
         if request.path == "/v1/traces":
             self.received.append(request.body)
         return 200, b""
