@@ -84,7 +84,10 @@ public sealed partial class JoinLoop(
 
     private static string DescribeErrors(JoinResult result)
     {
-        var errors = string.Join("; ", result.Errors);
+        var errors =
+            result.Errors.Count > 0
+                ? string.Join("; ", result.Errors)
+                : "the providers in retry_join found no address. If a lookup has failed, the log has its error before this line";
         return result.LacksKey
             ? $"{errors}. This agent lacks the cluster's gossip key. If `praetor join` has set up the node, run `praetor join -repair` on it"
             : errors;

@@ -10,7 +10,7 @@ public sealed class S3Flags(GoFlagSet flags, bool hasCredentials = true)
     private readonly GoFlag<string> _region = flags.AddString(
         "aws-s3-region",
         "",
-        "The region of the S3 bucket. The default is AWS_REGION, or us-east-1 if that variable is not set."
+        "The region of the S3 bucket. The default is AWS_REGION, then AWS_DEFAULT_REGION, then the region of the AWS profile, then us-east-1."
     );
     private readonly GoFlag<string> _endpoint = flags.AddString(
         "aws-s3-endpoint",

@@ -55,7 +55,7 @@ internal static class BackupKeys
         Keys.Text(
             "backups.s3.region",
             "",
-            "The region of the S3 bucket. The default is AWS_REGION, or us-east-1 if that variable is not set."
+            "The region of the S3 bucket. The default is AWS_REGION, then AWS_DEFAULT_REGION, then the region of the AWS profile, then us-east-1."
         )
     );
 

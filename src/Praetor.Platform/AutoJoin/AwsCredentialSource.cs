@@ -1,7 +1,6 @@
 using Amazon;
 using Amazon.Runtime;
 using Amazon.Runtime.CredentialManagement;
-using Amazon.Util;
 using Praetor.Files;
 
 namespace Praetor.Platform.AutoJoin;
@@ -12,13 +11,12 @@ namespace Praetor.Platform.AutoJoin;
 /// and file watchers until the process ends, and calls STS with .NET's own certificate validation.
 /// </summary>
 /// <param name="environment">
-/// Returns an environment variable, or null. The SDK reads the variables for container and instance roles directly from
-/// the process.
+/// Returns an environment variable, or null. The SDK reads the variables for a container's role directly from the
+/// process.
 /// </param>
 internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, string?> environment)
 {
-    // The same timeout as for other provider calls. The SDK gives up on a missing metadata service after about half of
-    // it.
+    // The same timeout as for other provider calls.
     private static readonly TimeSpan SearchTimeMax = TimeSpan.FromSeconds(30);
 
     // The SDK reads its own settings from ~/.aws. If it rejects a line, such as `[default] # mine`, all of its clients
@@ -53,9 +51,8 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         try
         {
             string? process = null;
-            // The SDK's calls for container and instance credentials take no cancellation token.
-            var source =
-                WebIdentity() ?? Profile(out process) ?? Container() ?? await MachineAsync().WaitAsync(slow.Token);
+            // The SDK's call for a container's credentials takes no cancellation token.
+            var source = WebIdentity() ?? Profile(out process) ?? Container() ?? await MachineAsync(slow.Token);
             var keys = await (await ResolveAsync(source, process, slow.Token))
                 .GetCredentialsAsync()
                 .WaitAsync(slow.Token);
@@ -86,18 +83,20 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             var cause => $"{failure.Message}: {cause.Message}",
         };
 
-    private static async Task<AWSCredentials> MachineAsync()
+    private async Task<AWSCredentials> MachineAsync(CancellationToken cancellationToken)
     {
-        RejectHttps(EC2InstanceMetadata.ServiceEndpoint);
-        // InstanceProfileAWSCredentials also needs iam/info, which proxies of the metadata service do not serve.
-        var roles = await EC2InstanceMetadata.GetIAMSecurityCredentialsAsync();
-        return roles?.Values.FirstOrDefault() is { AccessKeyId.Length: > 0, SecretAccessKey.Length: > 0 } role
-            ? new SessionAWSCredentials(role.AccessKeyId, role.SecretAccessKey, role.Token)
-            : throw new AutoJoinException("the instance has no IAM role, or its metadata service does not respond");
+        try
+        {
+            return (await new AwsMetadata(tokens.Network, environment).ReadRoleAsync(cancellationToken)).ForSdk();
+        }
+        catch (AutoJoinException failure)
+        {
+            throw new AutoJoinException($"cannot read the IAM role of the instance: {failure.Message}");
+        }
     }
 
     /// <summary>
-    /// Allows only plain HTTP. The SDK accepts no handler for these services, so it would decide by itself which
+    /// Allows only plain HTTP. The SDK accepts no handler for the service of a container, so it would decide by itself which
     /// certificates to trust.
     /// </summary>
     private static void RejectHttps(string? url)
@@ -105,7 +104,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         if (url is not null && new Uri(url).Scheme != "http")
         {
             throw new AutoJoinException(
-                $"{url}: cannot fetch the AWS credentials of a container or instance from this URL. Use an http:// URL"
+                $"{url}: cannot fetch the AWS credentials of a container from this URL. Use an http:// URL"
             );
         }
     }
@@ -122,17 +121,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     private AWSCredentials? Profile(out string? process)
     {
         process = null;
-        // Without HOME, as in a service of root, the SDK would look in the working directory.
-        var home =
-            Variable("HOME")
-            ?? Environment.GetFolderPath(
-                Environment.SpecialFolder.UserProfile,
-                Environment.SpecialFolderOption.DoNotVerify
-            );
-        var files = new AwsProfiles(
-            Variable("AWS_CONFIG_FILE") ?? Path.Combine(home, ".aws", "config"),
-            Variable("AWS_SHARED_CREDENTIALS_FILE") ?? Path.Combine(home, ".aws", "credentials")
-        );
+        var files = AwsProfiles.Load(environment);
         var name = Variable("AWS_PROFILE") ?? "default";
         if (!files.TryGetProfile(name, out var profile))
         {
@@ -143,13 +132,6 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         {
             // The SDK needs additional packages for these profiles.
             throw new AutoJoinException("profiles that sign in with a browser are not supported");
-        }
-
-        if (profile.Options.RoleArn is not null)
-        {
-            // The role's source may be the instance. The SDK then calls the metadata service as soon as it has read the
-            // profile.
-            RejectHttps(EC2InstanceMetadata.ServiceEndpoint);
         }
 
         // An incomplete profile is an error, because continuing would use the instance's role instead.
@@ -189,6 +171,8 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             case AssumeRoleAWSCredentials role:
                 var caller = await ResolveAsync(role.SourceCredentials, process, cancellationToken);
                 return await tokens.AssumeAsync(role, caller, cancellationToken);
+            case BasicAWSCredentials when (await source.GetCredentialsAsync()).AccessKey == AwsProfiles.InstanceRole:
+                return await MachineAsync(cancellationToken);
             case ProcessAWSCredentials when process is not null:
                 return await AwsCredentialProcess.RunAsync(process, cancellationToken);
             case GenericContainerCredentials:

@@ -1,4 +1,3 @@
-using System.Text;
 using Amazon;
 using Amazon.EC2;
 using Amazon.EC2.Model;
@@ -6,11 +5,8 @@ using Amazon.EC2.Model;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>Running EC2 instances with a tag: <c>provider=aws tag_key=... tag_value=...</c>.</summary>
-internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinProvider
+internal sealed class AwsInstances(AutoJoinSeams seams) : IJoinProvider
 {
-    // https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/instancedata-data-retrieval.html
-    private const string Metadata = "http://169.254.169.254/latest/";
-
     public string? Validate(JoinQuery query) =>
         query.Value("service") is { Length: > 0 } service and not "ec2"
             ? $"discover-aws: this version does not support service={service}"
@@ -22,7 +18,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         var region =
             query.Value("region") is { Length: > 0 } given ? given
             : seams.Environment("AWS_REGION") is { Length: > 0 } set ? set
-            : await ReadHostRegionAsync(cancellationToken);
+            : await new AwsMetadata(seams.Network, seams.Environment).ReadRegionAsync(cancellationToken);
         var source = new AwsCredentialSource(new AwsTokenService(seams.Network, region), seams.Environment);
         var credentials = query.Value("access_key_id") is { Length: > 0 } id
             ? new AwsCredentials(id, query.Required("secret_access_key"), query.Value("session_token"))
@@ -99,27 +95,16 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         return config;
     }
 
-    /// <summary>Reads the region from the metadata service directly, because the SDK would block a thread.</summary>
-    private async Task<string> ReadHostRegionAsync(CancellationToken cancellationToken)
-    {
-        using var forToken = new HttpRequestMessage(HttpMethod.Put, Metadata + "api/token");
-        forToken.Headers.Add("X-aws-ec2-metadata-token-ttl-seconds", "60");
-        var token = await api.SendAsync(forToken, cancellationToken);
-        using var request = new HttpRequestMessage(HttpMethod.Get, Metadata + "meta-data/placement/region");
-        request.Headers.Add("X-aws-ec2-metadata-token", Encoding.ASCII.GetString(token));
-        return Encoding.UTF8.GetString(await api.SendAsync(request, cancellationToken));
-    }
-
     private static Func<Instance, string?> CreateAddressReader(string type) =>
         type switch
         {
-            "" or "private_v4" => static instance => instance.PrivateIpAddress,
             "public_v4" => static instance => instance.PublicIpAddress,
             "public_v6" => static instance =>
                 instance
                     .NetworkInterfaces?.SelectMany(static it => it.Ipv6Addresses ?? [])
                     .FirstOrDefault()
                     ?.Ipv6Address,
-            _ => throw new AutoJoinException($"discover-aws: invalid addr_type: {type}"),
+            // As in Consul, an unknown type means private_v4.
+            _ => static instance => instance.PrivateIpAddress,
         };
 }

@@ -10,6 +10,12 @@ namespace Praetor.Platform.AutoJoin;
 /// </summary>
 internal sealed class AwsProfiles : ICredentialProfileSource
 {
+    /// <summary>
+    /// The access key of the profile that stands for the instance's role. With <c>credential_source</c>, the SDK would
+    /// call the metadata service itself, and only with IMDSv2.
+    /// </summary>
+    public const string InstanceRole = "]instance";
+
     // If a profile is the source of its own role, this suffix selects only its access keys. A real section name cannot
     // contain a bracket.
     private const string OwnKeys = "]keys";
@@ -36,8 +42,50 @@ internal sealed class AwsProfiles : ICredentialProfileSource
         Read(credentialsFile, static section => section);
     }
 
+    /// <summary>Reads the files that the environment names, or else those in the home directory.</summary>
+    /// <inheritdoc cref="AwsProfiles(string, string)"/>
+    public static AwsProfiles Load(Func<string, string?> environment)
+    {
+        // Without HOME, as in a service of root, the SDK would look in the working directory.
+        var home =
+            FindVariable(environment, "HOME")
+            ?? Environment.GetFolderPath(
+                Environment.SpecialFolder.UserProfile,
+                Environment.SpecialFolderOption.DoNotVerify
+            );
+        return new AwsProfiles(
+            FindVariable(environment, "AWS_CONFIG_FILE") ?? Path.Combine(home, ".aws", "config"),
+            FindVariable(environment, "AWS_SHARED_CREDENTIALS_FILE") ?? Path.Combine(home, ".aws", "credentials")
+        );
+    }
+
+    /// <summary>Returns a setting from its environment variable, or else from the selected profile, or null.</summary>
+    public static string? FindSetting(Func<string, string?> environment, string variable, string key)
+    {
+        try
+        {
+            var profile = FindVariable(environment, "AWS_PROFILE") ?? "default";
+            return FindVariable(environment, variable) ?? Load(environment).Find(profile, key);
+        }
+        catch (AutoJoinException)
+        {
+            // The search for credentials reports a malformed file if it needs that file.
+            return null;
+        }
+    }
+
+    /// <summary>The region that the AWS CLI would use, or null.</summary>
+    public static string? FindRegion(Func<string, string?> environment) =>
+        FindVariable(environment, "AWS_REGION") ?? FindSetting(environment, "AWS_DEFAULT_REGION", "region");
+
     public bool TryGetProfile(string profileName, out CredentialProfile profile)
     {
+        if (profileName == InstanceRole)
+        {
+            profile = new CredentialProfile(profileName, new() { AccessKey = InstanceRole, SecretKey = InstanceRole });
+            return true;
+        }
+
         var name = profileName.Replace(OwnKeys, "", StringComparison.Ordinal);
         profile = new CredentialProfile(profileName, BuildOptions(name, mayBeRole: name == profileName));
         return _names.Contains(name);
@@ -65,16 +113,17 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     {
         if (mayBeRole && Setting("role_arn") is { } role)
         {
+            var usesInstance = string.Equals(
+                Setting("credential_source"),
+                "Ec2InstanceMetadata",
+                StringComparison.OrdinalIgnoreCase
+            );
+            var source = Setting("source_profile") ?? (usesInstance ? InstanceRole : null);
             return new()
             {
                 RoleArn = role,
-                SourceProfile =
-                    Setting("source_profile") is var source
-                    && source == name
-                    && Setting("aws_access_key_id") is not null
-                        ? name + OwnKeys
-                        : source,
-                CredentialSource = Setting("credential_source"),
+                SourceProfile = source == name && Setting("aws_access_key_id") is not null ? name + OwnKeys : source,
+                CredentialSource = source == InstanceRole ? null : Setting("credential_source"),
                 WebIdentityTokenFile = Setting("web_identity_token_file"),
                 ExternalID = Setting("external_id"),
                 RoleSessionName = Setting("role_session_name"),
@@ -96,8 +145,14 @@ internal sealed class AwsProfiles : ICredentialProfileSource
                 LoginSession = Setting("login_session"),
             };
 
-        string? Setting(string key) => _settings.GetValueOrDefault((name, key)) is { Length: > 0 } value ? value : null;
+        string? Setting(string key) => Find(name, key);
     }
+
+    private string? Find(string profile, string key) =>
+        _settings.GetValueOrDefault((profile, key)) is { Length: > 0 } value ? value : null;
+
+    private static string? FindVariable(Func<string, string?> environment, string name) =>
+        environment(name) is { Length: > 0 } value ? value : null;
 
     private void Read(string file, Func<string, string?> profileOf)
     {

@@ -17,6 +17,8 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
     // A response has only a few kilobytes.
     private const int ResponseBytesMax = 1 << 20;
 
+    public HttpMessageInvoker Network => network;
+
     public async Task<AWSCredentials> AssumeAsync(
         AssumeRoleWithWebIdentityCredentials identity,
         CancellationToken cancellationToken

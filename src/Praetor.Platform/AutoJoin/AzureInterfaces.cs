@@ -4,7 +4,7 @@ namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
 /// Network interfaces with a tag, <c>provider=azure tag_name=... tag_value=... subscription_id=...</c>, or those of a
-/// scale set, <c>resource_group=... vm_scale_set=...</c>. Without a client secret, it uses the host's managed identity.
+/// scale set, <c>resource_group=... vm_scale_set=...</c>.
 /// </summary>
 /// <param name="api">Sends the requests.</param>
 /// <param name="tokenOf">
@@ -13,18 +13,17 @@ namespace Praetor.Platform.AutoJoin;
 internal sealed class AzureInterfaces(CloudApi api, Func<JoinQuery, string, CancellationToken, Task<string>> tokenOf)
     : IJoinProvider
 {
-    private const string Management = "https://management.azure.com";
-
     public async Task<IReadOnlyList<string>> FindAsync(JoinQuery query, CancellationToken cancellationToken)
     {
-        var subscription = $"{Management}/subscriptions/{query.Required("subscription_id")}";
+        var management = query.Endpoint("https://management.azure.com");
+        var subscription = $"{management}/subscriptions/{query.Required("subscription_id")}";
         var scaleSet = query.Value("vm_scale_set");
         var next =
             scaleSet.Length > 0
                 ? $"{subscription}/resourceGroups/{query.Required("resource_group")}/providers/Microsoft.Compute/virtualMachineScaleSets/{scaleSet}/networkInterfaces?api-version=2018-10-01"
                 : $"{subscription}/providers/Microsoft.Network/networkInterfaces?api-version=2023-09-01";
         var (tag, value) = scaleSet.Length > 0 ? ("", "") : (query.Required("tag_name"), query.Required("tag_value"));
-        var token = await tokenOf(query, Management, cancellationToken);
+        var token = await tokenOf(query, management, cancellationToken);
         var found = new List<string>();
         var pages = new PageLimit();
         while (next.Length > 0)

@@ -13,12 +13,22 @@ internal sealed class CloudApi(HttpMessageInvoker network)
     private const int ErrorLengthMax = 300;
     public static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
+    /// <summary>The timeout of each request.</summary>
+    public TimeSpan Timeout { get; init; } = ResponseTimeMax;
+
+    /// <summary>Parses an address that the operator has configured.</summary>
+    /// <exception cref="AutoJoinException">It is not an HTTP or HTTPS URL.</exception>
+    public static Uri ParseUrl(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
+            ? url
+            : throw new AutoJoinException($"{text} is not an HTTP or HTTPS URL");
+
     /// <summary>Sends a request and returns the response body.</summary>
     /// <exception cref="AutoJoinException">The request fails, or the status is not 200.</exception>
     public async Task<byte[]> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         using var slow = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        slow.CancelAfter(ResponseTimeMax);
+        slow.CancelAfter(Timeout);
         var target = request.RequestUri?.GetComponents(
             UriComponents.SchemeAndServer | UriComponents.Path,
             UriFormat.UriEscaped
@@ -32,7 +42,10 @@ internal sealed class CloudApi(HttpMessageInvoker network)
                 ? body
                 : throw new AutoJoinException(
                     $"{target} responded with {(int)response.StatusCode}: {Beginning(Encoding.UTF8.GetString(body))}"
-                );
+                )
+                {
+                    Status = response.StatusCode,
+                };
         }
         catch (HttpRequestException failure)
         {
@@ -40,7 +53,7 @@ internal sealed class CloudApi(HttpMessageInvoker network)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AutoJoinException($"{target}: no response within {ResponseTimeMax.TotalSeconds} s");
+            throw new AutoJoinException($"{target}: no response within {Timeout.TotalSeconds} s");
         }
     }
 

@@ -8,20 +8,18 @@ using Praetor.Files;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Gets Google Cloud access tokens for the service account in <c>credentials_file</c>, or else for the instance's
-/// service account.
+/// Gets Google Cloud access tokens for the service account or the user in <c>credentials_file</c>, or else for the
+/// instance's service account.
 /// </summary>
-internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
+internal sealed class GoogleTokens(CloudApi api, AutoJoinSeams seams)
 {
-    // https://cloud.google.com/compute/docs/metadata/querying-metadata
-    private const string Metadata = "http://metadata.google.internal/computeMetadata/v1/";
     private const string Scope = "https://www.googleapis.com/auth/compute.readonly";
     private const int LifetimeSeconds = 600;
 
     public async Task<string> GetAsync(JoinQuery query, CancellationToken cancellationToken)
     {
         using var request = query.Value("credentials_file") is { Length: > 0 } file
-            ? BuildAccountRequest(Read(file))
+            ? BuildFileRequest(Read(file))
             : BuildMetadataRequest("instance/service-accounts/default/token");
         return (await api.JsonAsync(request, cancellationToken)).TextAt("access_token");
     }
@@ -33,9 +31,14 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
         return Encoding.UTF8.GetString(await api.SendAsync(request, cancellationToken));
     }
 
-    private static HttpRequestMessage BuildMetadataRequest(string path)
+    // https://cloud.google.com/compute/docs/metadata/querying-metadata
+    private HttpRequestMessage BuildMetadataRequest(string path)
     {
-        var request = new HttpRequestMessage(HttpMethod.Get, Metadata + path);
+        var host = seams.Environment("GCE_METADATA_HOST") is { Length: > 0 } set ? set : "metadata.google.internal";
+        var request = new HttpRequestMessage(
+            HttpMethod.Get,
+            CloudApi.ParseUrl($"http://{host}/computeMetadata/v1/{path}")
+        );
         request.Headers.Add("Metadata-Flavor", "Google");
         return request;
     }
@@ -53,6 +56,31 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
         }
     }
 
+    private HttpRequestMessage BuildFileRequest(JsonElement file) =>
+        file.TextAt("type") switch
+        {
+            "" or "service_account" => BuildAccountRequest(file),
+            "authorized_user" => BuildUserRequest(file),
+            var other => throw new AutoJoinException(
+                $"discover-gce: a credentials file of the type {other} is not supported. Use the key of a service account"
+            ),
+        };
+
+    /// <summary>Uses the refresh token that <c>gcloud auth application-default login</c> has stored.</summary>
+    private static HttpRequestMessage BuildUserRequest(JsonElement user) =>
+        new(
+            HttpMethod.Post,
+            user.TextAt("token_uri") is { Length: > 0 } given ? given : "https://oauth2.googleapis.com/token"
+        )
+        {
+            Content = new FormUrlEncodedContent([
+                new("grant_type", "refresh_token"),
+                new("client_id", user.TextAt("client_id")),
+                new("client_secret", user.TextAt("client_secret")),
+                new("refresh_token", user.TextAt("refresh_token")),
+            ]),
+        };
+
     /// <summary>
     /// Authenticates the service account with a signed JWT:
     /// https://developers.google.com/identity/protocols/oauth2/service-account.
@@ -60,7 +88,7 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
     private HttpRequestMessage BuildAccountRequest(JsonElement account)
     {
         var address = account.TextAt("token_uri");
-        var now = time.GetUtcNow().ToUnixTimeSeconds();
+        var now = seams.Time.GetUtcNow().ToUnixTimeSeconds();
         var expiry = (now + LifetimeSeconds).ToString(CultureInfo.InvariantCulture);
         var claims =
             $$"""{"iss":{{Json(account.TextAt("client_email"))}},"scope":"{{Scope}}","aud":{{Json(address)}},"iat":{{now}},"exp":{{expiry}}}""";

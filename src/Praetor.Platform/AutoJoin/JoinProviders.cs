@@ -18,9 +18,9 @@ public sealed class JoinProviders
         var api = new CloudApi(seams.Network);
         _providers = new SortedList<string, IJoinProvider>(StringComparer.Ordinal)
         {
-            ["aws"] = new AwsInstances(api, seams),
-            ["azure"] = new AzureInterfaces(api, new AzureTokens(seams.Network).GetAsync),
-            ["gce"] = new GoogleInstances(api, new GoogleTokens(api, seams.Time)),
+            ["aws"] = new AwsInstances(seams),
+            ["azure"] = new AzureInterfaces(api, new AzureTokens(seams.Network, seams.Environment).GetAsync),
+            ["gce"] = new GoogleInstances(api, new GoogleTokens(api, seams)),
             ["k8s"] = new KubernetesPods(seams.Environment, seams.Connect),
         };
         foreach (var (name, provider) in others)

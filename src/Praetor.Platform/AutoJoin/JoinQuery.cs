@@ -13,6 +13,7 @@ public sealed class JoinQuery
     private static readonly (string Provider, string Key, string Variable)[] Variables =
     [
         ("azure", "subscription_id", "ARM_SUBSCRIPTION_ID"),
+        ("azure", "subscription_id", "AZURE_SUBSCRIPTION_ID"),
         ("azure", "tenant_id", "ARM_TENANT_ID"),
         ("azure", "client_id", "ARM_CLIENT_ID"),
         ("azure", "secret_access_key", "ARM_CLIENT_SECRET"),
@@ -68,6 +69,15 @@ public sealed class JoinQuery
         Value(key) is { Length: > 0 } value
             ? value
             : throw new AutoJoinException($"discover-{Provider}: {key} is missing");
+
+    /// <summary>The URL in the key <c>endpoint</c>, or else the cloud's public one. It has no trailing slash.</summary>
+    /// <exception cref="AutoJoinException">The value is neither a host nor an HTTP or HTTPS URL.</exception>
+    internal string Endpoint(string fallback) =>
+        Value("endpoint") is { Length: > 0 } given
+            ? CloudApi
+                .ParseUrl(given.Contains("://", StringComparison.Ordinal) ? given : $"https://{given}")
+                .AbsoluteUri.TrimEnd('/')
+            : fallback;
 
     /// <summary>Parses a boolean value. Returns the fallback if the key is not set.</summary>
     /// <exception cref="AutoJoinException">The value is not a boolean.</exception>

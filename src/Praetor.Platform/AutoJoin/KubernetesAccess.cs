@@ -19,26 +19,23 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
     private const string AccountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     /// <summary>
-    /// Reads the file that <c>kubeconfig</c> or the environment names, or else <c>~/.kube/config</c>, or else the account
+    /// Reads the file in <c>kubeconfig</c> or the files in <c>KUBECONFIG</c>, or else <c>~/.kube/config</c>, or else the account
     /// of the pod in which the agent runs.
     /// </summary>
     /// <exception cref="AutoJoinException">There is neither, or a file cannot be used.</exception>
     internal static KubernetesAccess Find(JoinQuery query, Func<string, string?> environment)
     {
-        var file = query.Value("kubeconfig") is { Length: > 0 } given ? given : environment("KUBECONFIG") ?? "";
-        if (file.Length == 0 && environment("HOME") is { Length: > 0 } home && File.Exists($"{home}/.kube/config"))
+        string[] files = query.Value("kubeconfig") is { Length: > 0 } given
+            ? [given]
+            : (environment("KUBECONFIG") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
+        if (files.Length == 0 && environment("HOME") is { Length: > 0 } home && File.Exists($"{home}/.kube/config"))
         {
-            file = $"{home}/.kube/config";
+            files = [$"{home}/.kube/config"];
         }
 
         try
         {
-            return file.Length > 0 ? FromFile(file) : FromPod(environment);
-        }
-        catch (YamlException malformed)
-        {
-            // The parser's message may quote a secret.
-            throw new AutoJoinException($"discover-k8s: {file} is malformed in line {malformed.Start.Line}");
+            return files.Length > 0 ? FromFiles(files) : FromPod(environment);
         }
         catch (Exception failure)
             when (failure
@@ -72,42 +69,78 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
     }
 
     /// <summary>
-    /// The library only parses the file: its own configuration would decide which certificates are trusted, and run
-    /// programs.
+    /// Merges the files as <c>kubectl</c> does: the first file that has a name wins, and a missing file in a list is
+    /// skipped.
     /// </summary>
-    private static KubernetesAccess FromFile(string file)
+    private static KubernetesAccess FromFiles(string[] files)
     {
-        using var stream = new MemoryStream(HostFile.ReadAllBytes(file));
-        // An empty file gives null, and so does an empty item of a list.
-        var config = KubernetesClientConfiguration.LoadKubeConfig(stream) ?? new K8SConfiguration();
-        var context = config.Contexts?.FirstOrDefault(it => it?.Name == config.CurrentContext)?.ContextDetails;
-        var cluster = config.Clusters?.FirstOrDefault(it => it?.Name == context?.Cluster)?.ClusterEndpoint;
-        var user =
-            config.Users?.FirstOrDefault(it => it?.Name == context?.User)?.UserCredentials ?? new UserCredentials();
+        var configs = files
+            .Where(file => files.Length == 1 || File.Exists(HostPath.ResolveIfPossible(file)))
+            .Select(static file => (File: file, Config: Load(file)))
+            .ToList();
+        var current = configs
+            .Select(static it => it.Config.CurrentContext)
+            .FirstOrDefault(static it => it is { Length: > 0 });
+        // An empty item of a list gives null.
+        var context = FindFirst(config =>
+            config.Contexts?.FirstOrDefault(it => it?.Name == current)?.ContextDetails
+        ).Item;
+        var (cluster, clusterFile) = FindFirst(config =>
+            config.Clusters?.FirstOrDefault(it => it?.Name == context?.Cluster)?.ClusterEndpoint
+        );
+        var (user, userFile) = FindFirst(config =>
+            config.Users?.FirstOrDefault(it => it?.Name == context?.User)?.UserCredentials
+        );
+        user ??= new UserCredentials();
         // As in Consul, a server without a scheme uses HTTP. The token is left out, because it would be readable.
         var hasScheme = cluster?.Server?.Contains("://", StringComparison.Ordinal) == true;
         var address = (hasScheme ? "" : "http://") + cluster?.Server;
         if (cluster is null || !Uri.TryCreate(address, UriKind.Absolute, out var server))
         {
-            throw new AutoJoinException($"discover-k8s: {file} names no server for its current context");
+            throw new AutoJoinException(
+                $"discover-k8s: {string.Join(Path.PathSeparator, files)} names no server for its current context"
+            );
         }
 
-        var ca = ReadPem(cluster.CertificateAuthorityData, cluster.CertificateAuthority);
-        var certificate = ReadPem(user.ClientCertificateData, user.ClientCertificate);
+        var ca = ReadPem(cluster.CertificateAuthorityData, cluster.CertificateAuthority, clusterFile);
+        var certificate = ReadPem(user.ClientCertificateData, user.ClientCertificate, userFile);
         var tls = new TlsClient
         {
             Trust = ca is null ? CertificateTrust.Machine : ParseTrust(ca),
             Certificate = certificate is null
                 ? null
-                : OwnCertificate.FromPem(certificate, ReadPem(user.ClientKeyData, user.ClientKey) ?? ""),
+                : OwnCertificate.FromPem(certificate, ReadPem(user.ClientKeyData, user.ClientKey, userFile) ?? ""),
         };
         return new KubernetesAccess(server, tls, hasScheme ? user.Token ?? "" : "");
 
-        // A relative path starts at the directory of the kubeconfig.
-        string? ReadPem(string? base64, string? path) =>
+        (T? Item, string? File) FindFirst<T>(Func<K8SConfiguration, T?> find)
+            where T : class =>
+            configs.Select(it => (Item: find(it.Config), it.File)).FirstOrDefault(static it => it.Item is not null);
+
+        // A relative path starts at the directory of the kubeconfig that contains it.
+        static string? ReadPem(string? base64, string? path, string? file) =>
             base64 is { Length: > 0 } ? Encoding.ASCII.GetString(Convert.FromBase64String(base64))
             : path is { Length: > 0 } ? HostFile.ReadAllText(Path.Combine(Path.GetDirectoryName(file) ?? "", path))
             : null;
+    }
+
+    /// <summary>
+    /// The library only parses the file: its own configuration would decide which certificates are trusted, and run
+    /// programs.
+    /// </summary>
+    private static K8SConfiguration Load(string file)
+    {
+        using var stream = new MemoryStream(HostFile.ReadAllBytes(file));
+        try
+        {
+            // An empty file gives null.
+            return KubernetesClientConfiguration.LoadKubeConfig(stream) ?? new K8SConfiguration();
+        }
+        catch (YamlException malformed)
+        {
+            // The parser's message may quote a secret.
+            throw new AutoJoinException($"discover-k8s: {file} is malformed in line {malformed.Start.Line}");
+        }
     }
 
     private static CertificateTrust ParseTrust(string pem) =>

@@ -1,6 +1,7 @@
 using System.Net;
 using Amazon;
 using Amazon.Runtime;
+using Amazon.Runtime.Internal;
 using Amazon.S3;
 using Amazon.S3.Model;
 using Praetor.Certificates.Connections;
@@ -21,9 +22,9 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
     private static readonly TimeSpan RequestTimeMax = TimeSpan.FromMinutes(2);
 
     private string Region =>
-        place.Region.Length > 0 ? place.Region
-        : Environment.GetEnvironmentVariable("AWS_REGION") is { Length: > 0 } region ? region
-        : "us-east-1";
+        place.Region.Length > 0
+            ? place.Region
+            : AwsProfiles.FindRegion(Environment.GetEnvironmentVariable) ?? "us-east-1";
 
     public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) =>
         WithClientAsync<IReadOnlyList<StoredFile>>(
@@ -74,7 +75,19 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
 
     public Task DeleteAsync(string name, CancellationToken cancellationToken) =>
         WithClientAsync(
-            s3 => s3.DeleteObjectAsync(place.Bucket, place.GetKey(name), cancellationToken),
+            async s3 =>
+            {
+                try
+                {
+                    await s3.DeleteObjectAsync(place.Bucket, place.GetKey(name), cancellationToken);
+                }
+                catch (AmazonS3Exception missing) when (missing.ErrorCode == "NoSuchKey")
+                {
+                    // Unlike Amazon S3, Google Cloud Storage reports the deletion of a missing object as an error.
+                }
+
+                return name;
+            },
             cancellationToken
         );
 
@@ -118,7 +131,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         catch (AmazonServiceException rejection) when (rejection.StatusCode != default(HttpStatusCode))
         {
             throw new IOException(
-                $"S3 responded with {(int)rejection.StatusCode} {rejection.ErrorCode}: {rejection.Message}",
+                $"S3 responded with {(int)rejection.StatusCode} {rejection.ErrorCode}: {rejection.Message}{DescribeRegion(rejection)}",
                 rejection
             );
         }
@@ -128,6 +141,14 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
             throw new IOException($"S3 at {host}: {failure.GetBaseException().Message}", failure);
         }
     }
+
+    /// <summary>S3 names the bucket's region in a header, which the SDK's message omits.</summary>
+    private string DescribeRegion(AmazonServiceException rejection) =>
+        rejection.InnerException is HttpErrorResponseException { Response: { } response }
+        && response.GetHeaderValue("x-amz-bucket-region") is { Length: > 0 } actual
+        && actual != Region
+            ? $" The bucket is in the region {actual}, but the request was for {Region}. Set the region of the backups to {actual}."
+            : "";
 
     /// <summary>
     /// The SDK has no common exception type, and a store can return anything. No such failure may crash a server.
@@ -155,8 +176,8 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
             ForcePathStyle = place.ForcesPathStyle,
             HttpClientFactory = new Connections(handler),
             MaxErrorRetry = 2,
-            // Many compatible stores reject the SDK's checksums. The signature covers each part, and the backup is read
-            // back.
+            // Many compatible stores reject the SDK's checksums. Each part has a Content-MD5 header instead, and the
+            // backup is read back.
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
         };

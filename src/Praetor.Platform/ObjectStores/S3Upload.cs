@@ -1,4 +1,5 @@
 using System.IO.Pipelines;
+using System.Security.Cryptography;
 using Amazon.S3;
 using Amazon.S3.Model;
 using Praetor.Foundation.Backups;
@@ -126,6 +127,10 @@ internal sealed class S3Upload(IAmazonS3 s3, BackupPlace place, string key)
                     UploadId = upload,
                     PartNumber = parts.Count + 1,
                     InputStream = new MemoryStream(buffer, 0, length),
+                    // A bucket with Object Lock requires a checksum, and every compatible store accepts this one.
+                    MD5Digest = Convert.ToBase64String(
+                        CryptographicOperations.HashData(HashAlgorithmName.MD5, buffer.AsSpan(0, length))
+                    ),
                     // Not every compatible store reads chunks with signatures.
                     UseChunkEncoding = false,
                 },

@@ -42,7 +42,7 @@ class _Request(http.server.BaseHTTPRequestHandler):
         if response:
             self.write_response(*response)
 
-    do_GET = do_PUT = do_POST = serve
+    do_GET = do_PUT = do_POST = do_DELETE = serve
 
     def read_body(self):
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))

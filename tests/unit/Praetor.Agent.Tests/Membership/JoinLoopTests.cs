@@ -96,6 +96,7 @@ public sealed class JoinLoopTests : IDisposable
 
             Assert.Equal(2, one.Alive);
             Assert.Contains(_log.Lines, static it => it.Text.Contains("error=no answer", StringComparison.Ordinal));
+            Assert.Contains(_log.Lines, static it => it.Text.Contains("found no address", StringComparison.Ordinal));
             Assert.DoesNotContain(_log.Lines, static it => it.Text.Contains("hush", StringComparison.Ordinal));
         });
 

@@ -98,6 +98,30 @@ public sealed class KubernetesAccessTests : IDisposable
         Assert.Equal((new Uri("http://localhost:9000"), ""), (access.Server, access.Token));
     }
 
+    /// <summary>Bug: a list in <c>KUBECONFIG</c> was read as one path.</summary>
+    [Fact]
+    public void Files_of_a_list_are_merged_and_the_first_name_wins()
+    {
+        string[] files = [.. "missing first second".Split(' ').Select(it => Path.Combine(_directory.FullName, it))];
+        File.WriteAllText(files[1], "{current-context: c, users: [{name: u, user: {token: first}}]}");
+        File.WriteAllText(
+            files[2],
+            """
+            current-context: other
+            contexts: [{name: c, context: {cluster: k, user: u}}]
+            clusters: [{name: k, cluster: {server: "https://api"}}]
+            users: [{name: u, user: {token: second}}]
+            """
+        );
+
+        var access = KubernetesAccess.Find(
+            JoinQuery.Parse("provider=k8s"),
+            _ => string.Join(Path.PathSeparator, files)
+        );
+
+        Assert.Equal((new Uri("https://api"), "first"), (access.Server, access.Token));
+    }
+
     public void Dispose() => _directory.Delete(recursive: true);
 
     private KubernetesAccess Find(string text)

@@ -13,6 +13,9 @@ internal sealed class RecordedCloud(IReadOnlyDictionary<string, string> response
 
     public List<string> Bodies { get; } = [];
 
+    /// <summary>The status for a URL without a response.</summary>
+    public HttpStatusCode UnknownStatus { get; set; } = HttpStatusCode.NotFound;
+
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
         CancellationToken cancellationToken
@@ -28,7 +31,7 @@ internal sealed class RecordedCloud(IReadOnlyDictionary<string, string> response
         var known = responses.Where(it => $"{url} {Bodies[^1]}".StartsWith(it.Key, StringComparison.Ordinal));
         var found = known.OrderByDescending(static it => it.Key.Length).FirstOrDefault();
         return found.Key is null
-            ? new HttpResponseMessage(HttpStatusCode.NotFound) { Content = new StringContent("nothing there") }
+            ? new HttpResponseMessage(UnknownStatus) { Content = new StringContent("nothing there") }
             : new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(found.Value) };
     }
 }
