@@ -39,7 +39,7 @@ internal sealed class KvExportCommand()
                 if (entries.Value.Count == 0)
                 {
                     await ListPermissions.RequireAsync(
-                        new EmptyList([new ReadPermission("key", prefix.ToString(), IsPrefix: true)])
+                        new EmptyList([new RequiredRead("key", prefix.ToString(), IsPrefix: true)])
                         {
                             Datacenter = Reading.Datacenter,
                             IsFiltered = entries.IsFiltered,

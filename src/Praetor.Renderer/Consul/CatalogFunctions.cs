@@ -71,7 +71,7 @@ internal static class CatalogFunctions
         {
             Parameters = text.CatalogParameters,
             IsShared = true,
-            Needs = [ReadPermission.AnyService],
+            Needs = [RequiredRead.AnyService],
             Permission = "service:read on every service",
         };
     }
@@ -94,7 +94,7 @@ internal static class CatalogFunctions
         {
             Parameters = text.CatalogParameters,
             IsShared = true,
-            Needs = [ReadPermission.AnyNode],
+            Needs = [RequiredRead.AnyNode],
             Permission = "node:read on every node",
         };
     }

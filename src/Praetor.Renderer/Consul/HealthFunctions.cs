@@ -97,7 +97,7 @@ internal static class HealthFunctions
                 ("sameness-group", group),
             ],
             IsShared = true,
-            Needs = [new ReadPermission("service", name), ReadPermission.AnyNode],
+            Needs = [new RequiredRead("service", name), RequiredRead.AnyNode],
             Permission = $"service:read on {GoQuote.Quote(name)}, and node:read on the nodes of its instances",
         };
     }

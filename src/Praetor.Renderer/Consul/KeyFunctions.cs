@@ -86,12 +86,19 @@ internal static class KeyFunctions
         return new PrefixQuery($"kv.list({prefix}{text.Scope})", prefix, json => GetPairs(json, prefix))
         {
             Parameters = [.. text.Parameters, ("recurse", "true")],
-            Needs = [new ReadPermission("key", prefix.TrimStart('/'), IsPrefix: true)],
+            Needs = [new RequiredRead("key", CleanPrefix(prefix), IsPrefix: true)],
             Permission = $"key:read on every key below {GoQuote.Quote(prefix)}",
             EmptyStatus = HttpStatusCode.NotFound,
             IsShared = true,
         };
     }
+
+    /// <summary>The prefix that the agent reads, after it has redirected a path with repeated slashes.</summary>
+    private static string CleanPrefix(string prefix) =>
+        (
+            string.Join('/', prefix.Split('/', StringSplitOptions.RemoveEmptyEntries))
+            + (prefix.EndsWith('/') ? "/" : "")
+        ).TrimStart('/');
 
     private static GoList GetPairs(JsonElement entries, string prefix) =>
         JsonRecords.ToList(

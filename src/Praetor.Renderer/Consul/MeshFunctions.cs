@@ -125,6 +125,6 @@ internal static class MeshFunctions
             Parameters = [("partition", partition)],
             IsShared = true,
             IsImported = true,
-            Needs = [ReadPermission.AnyService, ReadPermission.AnyNode],
+            Needs = [RequiredRead.AnyService, RequiredRead.AnyNode],
         };
 }

@@ -25,6 +25,7 @@ internal sealed class NodeQuery : BlockingQuery
     private readonly string _name;
     private bool _isOwn;
     private bool _mayLackServices;
+    private bool _hasRead;
 
     public NodeQuery(QueryText text)
         : base(
@@ -39,7 +40,7 @@ internal sealed class NodeQuery : BlockingQuery
         Parameters = text.CatalogParameters;
         Permission = "node:read on the node, and service:read on its services";
         // The endpoint also accepts a node's ID, which no rule names.
-        Needs = [Guid.TryParse(_name, out _) ? ReadPermission.AnyNode : new ReadPermission("node", _name)];
+        Needs = [Guid.TryParse(_name, out _) ? RequiredRead.AnyNode : new RequiredRead("node", _name)];
     }
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
@@ -50,11 +51,18 @@ internal sealed class NodeQuery : BlockingQuery
                 await servers.QueryConsulAsync(ApiRequest.Get("/v1/agent/self"), cancellationToken)
             );
             Path = Prefix + GoUrl.Segment(own);
-            Needs = [new ReadPermission("node", own)];
+            Needs = [new RequiredRead("node", own)];
         }
 
         _mayLackServices |= index == 0;
         var reading = await base.ReadAsync(servers, index, cancellationToken);
+        // Only a missing node or a failed request suggests a restart. Asking for each node would double the requests.
+        if (!_isOwn && (IsEmpty(reading.Body) || (index == 0 && _hasRead)))
+        {
+            _isOwn = await NamesAgentAsync(servers, cancellationToken);
+        }
+
+        _hasRead = true;
         var began = servers.Time.GetTimestamp();
         while (
             _isOwn
@@ -70,7 +78,6 @@ internal sealed class NodeQuery : BlockingQuery
 
         var isMissing = IsEmpty(reading.Body);
         _mayLackServices = isMissing;
-        _isOwn = _isOwn || (isMissing && await NamesAgentAsync(servers, cancellationToken));
         return isMissing && _isOwn ? reading with { Body = null } : reading;
     }
 

@@ -25,6 +25,7 @@ internal sealed class RendererFunctions
 {
     private readonly FunctionSet _common;
     private readonly string _nomadNamespace;
+    private readonly bool _hasEffects;
 
     /// <param name="values">The global settings.</param>
     /// <param name="variable">Gives an environment variable, or null.</param>
@@ -40,6 +41,7 @@ internal sealed class RendererFunctions
     )
     {
         _nomadNamespace = values.Text("nomad.namespace");
+        _hasEffects = standardOutput is not null;
         _common = TemplateLibrary.AddTo(
             new FunctionSet(),
             new LibraryInputs(time.GetUtcNow, time.LocalTimeZone, new SystemEntropy())
@@ -86,7 +88,7 @@ internal sealed class RendererFunctions
                 (_, all) =>
                 {
                     // An output with placeholders is discarded, and its arguments may be invalid.
-                    if (queries.Awaited.Count == 0)
+                    if (_hasEffects && queries.Awaited.Count == 0)
                     {
                         files.Add(ExtraFile.Parse([.. all.Cast<string>()]));
                     }

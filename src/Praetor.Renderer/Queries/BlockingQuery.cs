@@ -30,7 +30,7 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
     public string? Permission { get; init; }
 
     /// <summary>An empty result is an error if the token lacks one of these permissions.</summary>
-    public IReadOnlyList<ReadPermission> Needs { get; set; } = [];
+    public IReadOnlyList<RequiredRead> Needs { get; set; } = [];
 
     /// <summary>Whether the result has the records of cluster peers even without the parameter <c>peer</c>.</summary>
     public bool IsImported { get; init; }

@@ -10,11 +10,11 @@ namespace Praetor.RestClient.Acl;
 /// <param name="Resource"><c>key</c>, <c>node</c> or <c>service</c>.</param>
 /// <param name="Name">The name that the token must be able to read.</param>
 /// <param name="IsPrefix">Whether any one name that starts with <paramref name="Name"/> is enough.</param>
-public sealed record ReadPermission(string Resource, string Name, bool IsPrefix = false)
+public sealed record RequiredRead(string Resource, string Name, bool IsPrefix = false)
 {
-    public static ReadPermission AnyNode { get; } = new("node", "", IsPrefix: true);
+    public static RequiredRead AnyNode { get; } = new("node", "", IsPrefix: true);
 
-    public static ReadPermission AnyService { get; } = new("service", "", IsPrefix: true);
+    public static RequiredRead AnyService { get; } = new("service", "", IsPrefix: true);
 
     public override string ToString() =>
         (IsPrefix, Name) switch
@@ -27,7 +27,7 @@ public sealed record ReadPermission(string Resource, string Name, bool IsPrefix 
 
 /// <summary>The facts about a request whose result was an empty list.</summary>
 /// <param name="Needs">The request needs all of these permissions.</param>
-public sealed record EmptyList(IReadOnlyList<ReadPermission> Needs)
+public sealed record EmptyList(IReadOnlyList<RequiredRead> Needs)
 {
     /// <summary>Empty for the agent's datacenter.</summary>
     public string Datacenter { get; init; } = "";
@@ -56,7 +56,7 @@ public static class ListPermissions
         // Local rules do not name a peer's records. A token reads all of them if it may write any service, or if it
         // may read all local names.
         var needs = list.IsImported
-            ? [.. list.Needs.Select(static it => new ReadPermission(it.Resource, ""))]
+            ? [.. list.Needs.Select(static it => new RequiredRead(it.Resource, ""))]
             : list.Needs;
         var response = await send(BuildRequest(needs, list.Datacenter, asksForAny: true));
         var isExact = !response.Text.Contains("Invalid access level", StringComparison.Ordinal);
@@ -102,7 +102,7 @@ public static class ListPermissions
     }
 
     /// <summary>The last query asks whether the token may write any service.</summary>
-    private static ApiRequest BuildRequest(IEnumerable<ReadPermission> needs, string datacenter, bool asksForAny)
+    private static ApiRequest BuildRequest(IEnumerable<RequiredRead> needs, string datacenter, bool asksForAny)
     {
         var suffix = asksForAny ? "-any" : "";
         List<AclAuthorizationRequest> queries =

@@ -65,6 +65,7 @@ def test_each_query_knows_its_permission(acl_agent):
         ("service `db`", OTHERS),
         ("services", OTHERS),
         ("nodes", OTHERS),
+        ("tree `app//mine/`", OTHERS),
         ("service `web?peer=one`", 'service "api" { policy = "write" }'),
     ):
         text, log = render_once(acl_agent, call, rules)
@@ -81,8 +82,9 @@ def start_renderer(contents, **settings):
     return renderer, lambda: seen.read_text().split()
 
 
-@pytest.mark.parametrize("call", ["node", "node `own`"])
-def test_own_node_keeps_its_result_while_the_agent_restarts(call):
+@pytest.mark.parametrize(("call", "status"), [("node", 200), ("node `own`", 200), ("node `own`", 500)])
+def test_own_node_keeps_its_result_while_the_agent_restarts(call, status):
+    """With status 500, the template process sees a failed request instead of the missing node."""
     node = {"Node": "own", "Address": "10.0.0.1"}
     # The agent leaves, returns without its services, and then completes its first sync.
     states = [
@@ -101,7 +103,7 @@ def test_own_node_keeps_its_result_while_the_agent_restarts(call):
         if request.path == "/v1/internal/acl/authorize":
             return 401, "ACL support disabled"
         index = min(next(requests), len(states) - 1)
-        return 200, states[index], ("X-Consul-Index", index + 1)
+        return status if index == 1 else 200, states[index], ("X-Consul-Index", index + 1)
 
     serve_http(respond, ("127.0.0.1", 8500))
     renderer, read_seen = start_renderer(
