@@ -5,6 +5,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
+using Praetor.Xds.Secrets;
 using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds;
@@ -26,6 +27,9 @@ internal sealed class ProxyRegistration(NodeService service)
     /// queries use the stream's token.
     /// </summary>
     public string? Token { get; init; }
+
+    /// <summary>Depends on the program that has opened the stream.</summary>
+    public CertificateForm CertificateForm { get; init; }
 
     /// <summary>The paths of the health checks that are exposed through this proxy.</summary>
     public IReadOnlyList<ExposePath> CheckPaths { get; init; } = [];
@@ -60,6 +64,8 @@ internal sealed class ProxyRegistration(NodeService service)
 /// <param name="Node">The proxy's catalog node. Empty for a proxy of this agent.</param>
 internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRegistration>
 {
+    public CertificateForm CertificateForm { get; init; }
+
     public override string Subject => $"the proxy {GoQuote.Quote(Id)}";
 
     public override bool IsCommon => true;
@@ -90,6 +96,7 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
         return new ProxyRegistration(ProxyRegistration.Located(entry.Service, local.Locality))
         {
             Token = local.GetToken(entry),
+            CertificateForm = CertificateForm,
             CheckPaths = [.. local.View.Exposed.Values.Where(it => it.ProxyId == Id).Select(static it => it.Path)],
             WithheldPaths = NeighbourPorts.WithheldPaths(entry, local.View, local.Ports),
             BlockedPorts = NeighbourPorts.ForExtensions(entry, local.View, local.Ports),
@@ -118,6 +125,6 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
             service = central is null ? null : service with { Proxy = CentralConfig.Merge(service.Proxy, central) };
         }
 
-        return service is null ? null : new ProxyRegistration(service);
+        return service is null ? null : new ProxyRegistration(service) { CertificateForm = CertificateForm };
     }
 }

@@ -68,7 +68,7 @@ public static class MeshFindings
             Problem =
                 $"The intentions of a proxy of {proxy.Service} are frozen, because it rejects its public listener",
             Detail = QuoteFirstNote(proxy),
-            Remedy = $"{StepKinds.ProxyRejecting.Remedy}. Until then, the proxy gets no new intentions or certificates",
+            Remedy = $"{StepKinds.ProxyRejecting.Remedy}. Until then, the proxy gets no new intentions",
             Service = proxy.Service,
             Node = proxy.Node,
         };

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Foundation.Text;
@@ -6,6 +7,7 @@ using Praetor.Xds.Peers;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
 using HttpRbac = Envoy.Extensions.Filters.Http.Rbac.V3.RBAC;
+using JwtProvider = Envoy.Extensions.Filters.Http.JwtAuthn.V3.JwtProvider;
 using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
 
 namespace Praetor.Xds.Authorization;
@@ -13,8 +15,6 @@ namespace Praetor.Xds.Authorization;
 /// <summary>The filter that enforces the intentions of a service on whole connections.</summary>
 internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) : Derived<Filter>
 {
-    public const string StatPrefix = "connect_authz";
-
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <summary>
@@ -35,7 +35,7 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
         context.Budget.Charge(rules.CalculateSize());
         return ListenerStyle.CreateFilter(
             RbacRules.NetworkFilterName,
-            new NetworkRbac { Rules = rules, StatPrefix = StatPrefix }
+            new NetworkRbac { Rules = rules, StatPrefix = "connect_authz" }
         );
     }
 }
@@ -43,14 +43,25 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
 /// <summary>
 /// The HTTP filters that enforce a service's intentions on requests: JWT authentication if it is required, and RBAC.
 /// </summary>
-internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : Derived<IReadOnlyList<HttpFilter>>
+internal sealed class RequestFilters(IReadOnlyList<(string Name, JwtProvider Provider)> providers, HttpFilter rbac)
+    : ReadOnlyCollection<HttpFilter>(providers.Count > 0 ? [JwtProviders.BuildFilter(providers), rbac] : [rbac])
+{
+    public IReadOnlyList<(string Name, JwtProvider Provider)> Providers => providers;
+
+    /// <summary>Returns the same rules with earlier providers, except for those that have been revoked since.</summary>
+    public RequestFilters WithEarlier(IReadOnlyList<(string Name, JwtProvider Provider)> earlier) =>
+        new([.. earlier.Where(it => providers.Any(current => current.Name == it.Name))], rbac);
+}
+
+/// <summary>Renders the <see cref="RequestFilters"/> of a service.</summary>
+internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : Derived<RequestFilters>
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <inheritdoc cref="ConnectionIntentions.BytesMax"/>
     public override long BytesMax => ProxyBytesMax;
 
-    protected override IReadOnlyList<HttpFilter>? Render(RenderContext context)
+    protected override RequestFilters? Render(RenderContext context)
     {
         var (intentions, roots) = (context.Require(new IntentionsQuery(Service)), context.Require(new RootsQuery()));
         if (intentions is null || roots is null)
@@ -62,11 +73,10 @@ internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : D
         var issuers = JwtProviders.MapIssuers(providers);
         var rules = new RbacRules(context, Subject, issuers).Build(intentions, new(roots.TrustDomain, Peers));
         var rbac = ListenerStyle.CreateHttpFilter(RbacRules.HttpFilterName, new HttpRbac { Rules = rules });
-        HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.BuildFilter(providers), rbac] : [rbac];
+        var filters = new RequestFilters(providers, rbac);
         context.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));
         return filters;
     }
 
-    protected override bool IsSameValue(IReadOnlyList<HttpFilter> before, IReadOnlyList<HttpFilter> after) =>
-        before.SequenceEqual(after);
+    protected override bool IsSameValue(RequestFilters before, RequestFilters after) => before.SequenceEqual(after);
 }

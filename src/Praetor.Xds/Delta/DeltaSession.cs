@@ -10,15 +10,24 @@ namespace Praetor.Xds.Delta;
 /// </summary>
 /// <remarks>
 /// No resource may refer to a resource that the proxy lacks, so responses are sent in this order: 1. clusters; 2. load
-/// assignments and secrets; then, after the proxy has acknowledged the clusters and load assignments, 3. listeners; 4.
-/// routes; 5. the removal of clusters. A sidecar's public listener carries its intentions, so it waits only for the clusters
-/// that it refers to itself. At most one response of each type is unacknowledged. See
+/// assignments and secrets; then, after the proxy has acknowledged all of these, 3. listeners; 4. routes; 5. secrets that
+/// trust a new peer, whose intentions are in the listeners; 6. the removal of clusters. A sidecar's public listener carries
+/// its intentions, so it waits only for the secrets, and for the clusters that it refers to itself. At most one response of
+/// each type is unacknowledged. See
 /// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds
 /// </remarks>
 internal sealed class DeltaSession
 {
     private readonly Subscription?[] _subscriptions = new Subscription?[ResourceTypes.All.Count];
     private readonly PublicListenerState _public = new();
+    private readonly PeerRemovals _removals = new();
+    private readonly RejectedSecrets _rejectedSecrets = new();
+
+    // Null unless the proxy has connected without clusters, and has not finished its start.
+    private ProxyStart? _start;
+
+    // The offered resources, and the same resources with the marks of _removals.
+    private ResourceSet? _rendered;
     private ResourceSet? _resources;
     private bool _keepsAll;
     private uint _nonce;
@@ -34,10 +43,13 @@ internal sealed class DeltaSession
         !IsRejecting
             ? []
             : from type in ResourceTypes.All
-            let reason = (type == ResourceType.Listener ? _public.Rejection : null) ?? Find(type)?.Rejection
+            let reason = FindRejection(type)
             where reason is not null
             orderby type != ResourceType.Listener
             select (type, reason);
+
+    /// <summary>Whether <see cref="RetrySecrets"/> has anything to send.</summary>
+    public bool HasRejectedSecrets => _rejectedSecrets.Reason is not null;
 
     /// <inheritdoc cref="PublicListenerState.IsFrozen"/>
     public bool IsFrozen => _public.IsFrozen;
@@ -47,12 +59,14 @@ internal sealed class DeltaSession
     /// otherwise, and if no accepted listener is known.
     /// </summary>
     public FallbackSource? FallbackSource =>
-        _public is { Rejection: not null, Accepted: { } accepted } && _resources?.PublicListener is { } rendered
+        _public is { Rejection: not null, Accepted: { } accepted } && _rendered?.PublicListener is { } rendered
             ? new(accepted, rendered, _public.HasRejectedFallback)
             : null;
 
     private bool IsRejecting =>
-        _public.Rejection is not null || Array.Exists(_subscriptions, static it => it?.Rejection is not null);
+        _public.Rejection is not null
+        || HasRejectedSecrets
+        || Array.Exists(_subscriptions, static it => it?.Rejection is not null);
 
     /// <summary>Processes a request from the proxy. A request for an unsupported type is ignored.</summary>
     public void Receive(DeltaRequest request)
@@ -64,15 +78,19 @@ internal sealed class DeltaSession
 
         if (ResourceTypes.Find(request.TypeUrl) is { } type)
         {
-            var subscription = _subscriptions[(int)type] ??= new Subscription(type, request);
-            var listeners = type == ResourceType.Listener ? subscription.FindPending(request.ResponseNonce) : null;
+            var subscription = Find(type) ?? Subscribe(type, request);
+            var replied = subscription.FindPending(request.ResponseNonce);
             subscription.Receive(request);
-            if (listeners is not null)
+            if (type == ResourceType.Listener && replied is not null)
             {
                 _public.RecordReply(
-                    listeners,
+                    replied,
                     request.Rejection is { } it ? (it.Message, subscription.Rejection ?? "") : null
                 );
+            }
+            else if (type == ResourceType.Secret)
+            {
+                RecordSecrets(subscription, replied);
             }
         }
     }
@@ -86,7 +104,7 @@ internal sealed class DeltaSession
     public void Offer(ResourceSet resources, bool isPartial)
     {
         // A new rendering can produce the same resources, for example when a registration gets its virtual IP.
-        if (resources != _resources && (IsPending || IsRejecting) && _resources?.IsSameAs(resources) != true)
+        if (resources != _rendered && (IsPending || IsRejecting) && _rendered?.IsSameAs(resources) != true)
         {
             OfferRejectedAgain(isChange: true);
             _public.RecordChange();
@@ -97,7 +115,11 @@ internal sealed class DeltaSession
     }
 
     /// <summary>Sets the listener that was rendered from <see cref="FallbackSource"/>, or null if there is none.</summary>
-    public void OfferFallback(XdsResource? listener) => _public.Fallback = listener;
+    public void OfferFallback(XdsResource? listener) =>
+        _public.Fallback = listener is null ? null : _removals.MarkListener(listener);
+
+    /// <summary>Offers the rejected secrets again. The proxy does not report that a missing file has appeared.</summary>
+    public void RetrySecrets() => _rejectedSecrets.Retry();
 
     /// <summary>Releases the resources while the proxy waits for its configuration or is not registered.</summary>
     public void Withdraw() => Hold(null);
@@ -110,11 +132,26 @@ internal sealed class DeltaSession
             return null;
         }
 
+        if (
+            _start is not null
+            && ProxyStart.IsOver(
+                resources,
+                Find(ResourceType.Listener),
+                Find(ResourceType.Route),
+                Find(ResourceType.Secret)
+            )
+        )
+        {
+            _start = null;
+        }
+
         var response =
             Next(resources, ResourceType.Cluster, removes: false)
             ?? Next(resources, ResourceType.Assignment, removes: false)
-            ?? Next(resources, ResourceType.Secret, removes: false);
-        if (response is not null)
+            ?? NextSecrets(resources, mayAddPeers: false);
+
+        // A listener without the intentions for a removed peer must not overtake the secret that drops the peer.
+        if (response is not null || Find(ResourceType.Secret)?.IsPending == true)
         {
             return response;
         }
@@ -126,21 +163,83 @@ internal sealed class DeltaSession
 
         return NextListeners(resources, isOnlyPublic: false)
             ?? Next(resources, ResourceType.Route, removes: false)
-            ?? Next(
-                resources,
-                ResourceType.Cluster,
-                removes: HasTooManyClusters() || (!_keepsAll && HasCurrentListeners(resources))
-            );
+            ?? NextSecrets(resources, mayAddPeers: HasCurrentIntentions(resources))
+            ?? Next(resources, ResourceType.Cluster, removes: MayRemoveClusters(resources));
     }
 
-    private void Hold(ResourceSet? resources)
+    private Subscription Subscribe(ResourceType type, DeltaRequest first)
     {
-        _resources = resources;
+        if (type == ResourceType.Cluster && first.InitialVersions.Count == 0)
+        {
+            _start = new ProxyStart();
+        }
+        else if (type == ResourceType.Secret && first.InitialVersions.Count > 0)
+        {
+            _removals.Restore(first.InitialVersions);
+            Hold(_rendered);
+        }
+
+        return _subscriptions[(int)type] = new Subscription(type, first);
+    }
+
+    /// <param name="secrets">The subscription, which has processed the request.</param>
+    /// <param name="replied">The secrets to which the request replies; null if it is no reply.</param>
+    private void RecordSecrets(Subscription secrets, IReadOnlyList<string>? replied)
+    {
+        if (replied is not null && _rejectedSecrets.RecordReply(replied, secrets.Rejection))
+        {
+            // While Envoy has a bad secret, it also rejects the listeners, clusters and certificates that are used with it.
+            OfferRejectedAgain(isChange: true);
+            _public.RecordChange();
+        }
+
+        // Only the rejected secrets pause, so that they cannot hold back a renewed certificate.
+        secrets.Resume(isChange: false);
+    }
+
+    private void Hold(ResourceSet? rendered)
+    {
+        if (rendered is null)
+        {
+            _removals.Release();
+        }
+
+        _rendered = rendered;
+        _resources = rendered is null ? null : _removals.Mark(rendered, _keepsAll);
         for (var type = 0; type < _subscriptions.Length; type++)
         {
-            _subscriptions[type]?.ForgetAllBut(resources?[(ResourceType)type]);
+            _subscriptions[type]?.ForgetAllBut(_resources?[(ResourceType)type]);
         }
     }
+
+    private string? FindRejection(ResourceType type) =>
+        type switch
+        {
+            ResourceType.Listener => _public.Rejection ?? Find(type)?.Rejection,
+            ResourceType.Secret => _rejectedSecrets.Reason,
+            _ => Find(type)?.Rejection,
+        };
+
+    private DeltaResponse? NextSecrets(ResourceSet resources, bool mayAddPeers)
+    {
+        if (Find(ResourceType.Secret) is not { IsPending: false } subscription)
+        {
+            return null;
+        }
+
+        var updates = new SecretUpdates(subscription, _rejectedSecrets, mayAddPeers);
+        var due = updates.TakeDue(resources[ResourceType.Secret], _keepsAll, NextNonce);
+        return due is null ? null : BuildResponse(ResourceType.Secret, due);
+    }
+
+    /// <summary>Whether the proxy has accepted the listeners that enforce intentions. Call it when no listener is due.</summary>
+    private bool HasCurrentIntentions(ResourceSet resources) =>
+        Find(ResourceType.Listener) is { IsPending: false } listeners
+        && !_public.IsFrozen
+        && (listeners.Rejection is null || resources.PublicListener is not null);
+
+    private bool MayRemoveClusters(ResourceSet resources) =>
+        HasTooManyClusters() || (!_keepsAll && _start?.HasAggregates != true && HasCurrentListeners(resources));
 
     /// <summary>
     /// Whether outdated clusters must be removed to keep the reconnect request small. They normally stay while the
@@ -233,8 +332,22 @@ internal sealed class DeltaSession
     private DeltaResponse? Next(ResourceSet resources, ResourceType type, bool removes)
     {
         var kept = type == ResourceType.Listener ? resources.KeptListeners : null;
-        var due = Find(type)
-            ?.TakeDue(resources[type], removes, kept, (resources.IsSentWhenEmpty(type), _keepsAll), NextNonce);
+        var start = type == ResourceType.Cluster ? _start : null;
+        if (Find(type) is not { } subscription)
+        {
+            return null;
+        }
+
+        var offer = (resources.IsSentWhenEmpty(type), _keepsAll);
+        var due = subscription.TakeDue(
+            resources[type],
+            removes,
+            kept,
+            offer,
+            NextNonce,
+            start?.SelectWaiting(subscription)
+        );
+        start?.RecordSent(due?.Changed ?? []);
         return due is null ? null : BuildResponse(type, due);
     }
 
@@ -270,7 +383,14 @@ internal sealed class DeltaSession
     /// Do not call this after an acknowledgement. A rejected cluster is sent with its load assignment, and the
     /// acknowledgement of that assignment would send the cluster again, in an endless loop.
     /// </summary>
-    private void OfferRejectedAgain(bool isChange) => Array.ForEach(_subscriptions, it => it?.Resume(isChange));
+    private void OfferRejectedAgain(bool isChange)
+    {
+        Array.ForEach(_subscriptions, it => it?.Resume(isChange));
+        if (isChange)
+        {
+            RetrySecrets();
+        }
+    }
 
     private Subscription? Find(ResourceType type) => _subscriptions[(int)type];
 }

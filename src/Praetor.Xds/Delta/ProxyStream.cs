@@ -27,6 +27,9 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     // A proxy usually has its configuration within milliseconds. A longer wait is logged.
     private static readonly TimeSpan QuietWaitMax = TimeSpan.FromSeconds(3);
 
+    // How often a rejected secret is offered again. The proxy logs each rejection, and its port is closed meanwhile.
+    private static readonly TimeSpan SecretRetryInterval = TimeSpan.FromSeconds(10);
+
     private readonly Channel<bool> _wakes = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
     );
@@ -38,6 +41,8 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     private readonly CancellationToken _fault = server.ReadNextFault();
     private ServedProxy? _proxy;
     private ITimer? _timer;
+    private ITimer? _secretTimer;
+    private volatile bool _isSecretRetryDue;
     private long? _waitsSince;
     private IReadOnlyList<string> _logged = [];
     private bool _hasSent;
@@ -103,6 +108,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     public void Dispose()
     {
         _timer?.Dispose();
+        _secretTimer?.Dispose();
         _proxy?.Dispose();
         _deadline.Dispose();
         _memory.Dispose();
@@ -172,6 +178,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _memory.Resize(clusters.Values);
             server.LatestUpstreamCount = clusters.Count;
             _session.Offer(resources, isPartial);
+            RetrySecrets();
             _session.OfferFallback(proxy.ReadFallback(_session.FallbackSource));
             if (_session.Next() is { } first)
             {
@@ -195,6 +202,37 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         }
 
         Report(proxy, proxy.IsWaiting);
+    }
+
+    /// <summary>Offers rejected secrets again if their time has come, and runs the timer only while there are any.</summary>
+    private void RetrySecrets()
+    {
+        if (!_session.HasRejectedSecrets)
+        {
+            _secretTimer?.Dispose();
+            _secretTimer = null;
+        }
+        else if (_secretTimer is null)
+        {
+            _isSecretRetryDue = false;
+            _secretTimer = server.Time.CreateTimer(
+                _ => RequestSecretRetry(),
+                null,
+                SecretRetryInterval,
+                SecretRetryInterval
+            );
+        }
+        else if (_isSecretRetryDue)
+        {
+            _isSecretRetryDue = false;
+            _session.RetrySecrets();
+        }
+    }
+
+    private void RequestSecretRetry()
+    {
+        _isSecretRetryDue = true;
+        Wake();
     }
 
     private async ValueTask SendAsync(
@@ -249,13 +287,11 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         ];
         if (IsFrozen(proxy))
         {
-            rejections.Add("the proxy accepts no public listener, so its intentions and its certificate are frozen");
+            rejections.Add("the proxy accepts no public listener, so its intentions are frozen");
         }
         else if (_session.FallbackSource is not null && !proxy.IsBuiltIn)
         {
-            rejections.Add(
-                "the proxy gets the last public listener that it accepted, with the current intentions and certificate"
-            );
+            rejections.Add("the proxy gets the last public listener that it accepted, with the current intentions");
         }
 
         var notes = rejections.Count > 0 ? [.. rejections, .. proxy.Notes] : proxy.Notes;

@@ -4,7 +4,7 @@ namespace Praetor.Xds.Delta;
 
 /// <summary>
 /// Tracks whether a sidecar accepts its public listener, and chooses between that listener and its fallback. The fallback is
-/// the last listener that the proxy has accepted on this stream, with the current intentions and certificate. Pure.
+/// the last listener that the proxy has accepted on this stream, with the current intentions. Pure.
 /// </summary>
 /// <remarks>
 /// After a rejection, the fallback is sent. The rendered listener is tried again after each later change of the proxy's

@@ -8,6 +8,7 @@ using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Delta;
@@ -88,7 +89,11 @@ internal sealed class ServedProxy : IDisposable
         IsBuiltIn = node.UserAgent == ProxyStatus.BuiltIn;
         _isOutdated = IsBuiltIn && node.UserAgentVersion != Release.Version;
         _envoyVersion = node.UserAgent == "envoy" && Version.TryParse(version, out var parsed) ? parsed : null;
-        _registrations = server.Graph.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Permissions, wake);
+        var registered = new RegisteredProxy(Id, _node)
+        {
+            CertificateForm = IsBuiltIn ? CertificateForm.Inline : CertificateForm.Secrets,
+        };
+        _registrations = server.Graph.Follow(registered, caller.Secret, caller.Permissions, wake);
     }
 
     /// <summary>The proxy's service ID.</summary>
@@ -158,7 +163,7 @@ internal sealed class ServedProxy : IDisposable
     }
 
     /// <summary>
-    /// Renders the last accepted public listener with the current intentions and certificate. Returns null if there is none.
+    /// Renders the last accepted public listener with the current intentions. Returns null if there is none.
     /// The built-in proxy gets none: it closes a listener that it rejects, and the fallback would open that listener without
     /// the rejected filter.
     /// </summary>

@@ -48,12 +48,13 @@ internal sealed class Subscription
     /// <param name="type">The type of the resources.</param>
     /// <param name="first">
     /// The first request of the type. If it names no resource, the proxy subscribes to all resources for as long as the
-    /// stream lasts. As in Consul, <c>*</c> is an ordinary name (the recording <c>protocol/wildcard-star</c>).
+    /// stream lasts. As in Consul, <c>*</c> is an ordinary name (the recording <c>protocol/wildcard-star</c>). Secrets are
+    /// sent only by name, because Envoy drops a secret that arrives before its subscription.
     /// </param>
     public Subscription(ResourceType type, DeltaRequest first)
     {
         _type = type;
-        _wantsAll = first.Subscribe.Count == 0;
+        _wantsAll = first.Subscribe.Count == 0 && type != ResourceType.Secret;
         foreach (var (name, version) in first.InitialVersions)
         {
             SetVersion(name, version);
@@ -67,6 +68,9 @@ internal sealed class Subscription
 
     public bool IsPending => _pending is not null;
 
+    /// <summary>Whether the proxy has acknowledged or rejected any response.</summary>
+    public bool HasReplied { get; private set; }
+
     /// <summary>Why the proxy has rejected the last response; null if it has not.</summary>
     public string? Rejection { get; private set; }
 
@@ -76,6 +80,11 @@ internal sealed class Subscription
     /// <summary>Whether the proxy has this version of a resource, and no response is pending.</summary>
     public bool Holds(XdsResource resource) =>
         _pending is null && _versions.GetValueOrDefault(resource.Name) == resource.Version;
+
+    /// <summary>Returns the version that the proxy was sent last. It is empty after a rejection, and null without one.</summary>
+    public string? FindVersion(string name) => _versions.GetValueOrDefault(name);
+
+    public bool Wants(string name) => _wantsAll || _wanted.Contains(name);
 
     /// <summary>Returns the names of the resources in the pending response, or null if that has another nonce.</summary>
     public IReadOnlyList<string>? FindPending(string nonce) => _pending?.Nonce == nonce ? _pending.Changed : null;
@@ -155,12 +164,14 @@ internal sealed class Subscription
     /// <param name="kept">Otherwise, the names of the other resources that stay. Null keeps them all.</param>
     /// <param name="offer">What else decides about the response.</param>
     /// <param name="nextNonce">Called if there is a response.</param>
+    /// <param name="mustWait">Selects the resources that stay due, but are not sent yet.</param>
     public Update? TakeDue(
         IReadOnlyDictionary<string, XdsResource> resources,
         bool removes,
         IReadOnlyList<string>? kept,
         (bool IsSentWhenEmpty, bool IsPartial) offer,
-        Func<string> nextNonce
+        Func<string> nextNonce,
+        Predicate<XdsResource>? mustWait = null
     )
     {
         var isSettled = _settled is { } settled && settled.Resources == resources && (settled.WithRemovals || !removes);
@@ -169,8 +180,8 @@ internal sealed class Subscription
             return null;
         }
 
-        _settled = (resources, removes);
         var changed = resources.Values.Where(IsDue).ToList();
+        _settled = mustWait is not null && changed.RemoveAll(mustWait) > 0 ? null : (resources, removes);
         var outdated = _versions.Keys.Where(name => Wants(name) && !resources.ContainsKey(name));
         var removed = removes ? outdated.ToList() : [];
         if (!removes && kept is not null)
@@ -231,11 +242,10 @@ internal sealed class Subscription
             || (version == resource.Version ? _again.Contains(resource.Name) : !resource.IsPlaceholder)
         );
 
-    private bool Wants(string name) => _wantsAll || _wanted.Contains(name);
-
     private void Conclude(Pending update, Rejection? rejection)
     {
         _pending = null;
+        HasReplied = true;
 
         // Cut the message before any PEM block, because Envoy may quote a resource that contains a private key.
         Rejection = rejection is null ? null : NodeState.Shorten(rejection.Message.Split("-----BEGIN", 2)[0]);

@@ -73,6 +73,17 @@ internal static class CalledServers
 
     private static string ResolveCluster(ResourceDraft draft, ExtensionTarget target, string localName, string protocol)
     {
+        if (draft.Repeated is { Cluster: { } known } earlier)
+        {
+            draft.BlockedPort = earlier.BlockedPort;
+            return draft.Cluster = known;
+        }
+
+        return draft.Cluster = ChooseCluster(draft, target, localName, protocol);
+    }
+
+    private static string ChooseCluster(ResourceDraft draft, ExtensionTarget target, string localName, string protocol)
+    {
         var clusters = draft.Before[ResourceType.Cluster];
         if (target.Service.Name.Length > 0 || target.Address() is not var (host, port))
         {
@@ -90,9 +101,8 @@ internal static class CalledServers
 
         if (draft.Proxy.BlockedPorts.BlocksLoopbackPort(port, draft.Proxy.Service.Proxy))
         {
-            // Add a cluster without endpoints, so that every call fails. Do not throw: an optional authorization
-            // extension would be skipped, and a required extension would leave Envoy with its last configuration, which
-            // can still call the port.
+            // Add a cluster without endpoints, so that every call fails. Do not throw, because an optional
+            // authorization extension would be skipped.
             draft.BlockedPort = port;
             draft.Add(Clusters.Empty(name).Speaking(protocol));
             return name;

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model;
 using Praetor.Model.Catalog;
@@ -5,6 +6,7 @@ using Praetor.Model.Extensions;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
@@ -22,8 +24,8 @@ internal static class ExtensionPass
     public const long BytesMax = 32 * 1024 * 1024;
 
     /// <summary>
-    /// Returns the changed resources. If a valid, required extension does not fit this proxy, the result rejects the
-    /// stream, as in Consul. <see cref="InvalidExtensions"/> replaces an extension that fits no proxy.
+    /// Returns the changed resources. If a valid, required extension does not fit this proxy, the extension's listeners
+    /// deny all traffic. <see cref="InvalidExtensions"/> replaces an extension that fits no proxy.
     /// </summary>
     /// <param name="context">Provides the decoded extensions and collects notes.</param>
     /// <param name="proxy">A sidecar or a gateway.</param>
@@ -44,6 +46,7 @@ internal static class ExtensionPass
         }
 
         var budget = new RenderBudget(BytesMax);
+        var denied = new HashSet<string>(StringComparer.Ordinal);
         foreach (var decoded in context.Require(new DecodedExtensions(proxy)) ?? [])
         {
             var name = GoQuote.Quote(decoded.Extension.Name);
@@ -54,7 +57,7 @@ internal static class ExtensionPass
                     budget.Charge(resources.IndexBytes);
                     var draft = new ResourceDraft(proxy, resources, budget, decoded.Extension.Required);
                     ChangeOrReplace(context, draft, decoded);
-                    resources = draft.Finish();
+                    resources = draft.Finish(decoded.Extension, decoded.Fault is null ? decoded.Arguments : null);
                     if (draft.BlockedPort is { } port)
                     {
                         context.Note(
@@ -73,12 +76,12 @@ internal static class ExtensionPass
                     budget.ThrowIfUsedUp();
                 }
 
-                return new ResourceSet(budget)
-                {
-                    Rejection = NodeState.Shorten(
-                        $"failed to patch xDS resources in the {name} extension: 1 error occurred:\n\t* {fault.Message}\n\n"
-                    ),
-                };
+                var direction = InvalidExtensions.ReadDirection(context, decoded.Extension);
+                context.Note(
+                    $"the required extension {name} does not fit this proxy, which therefore denies all {direction} traffic: "
+                        + fault.Message.ReplaceLineEndings(" ")
+                );
+                resources = denied.Add(direction) ? Deny(proxy, resources, decoded.Extension, direction) : resources;
             }
             catch (RenderException fault)
             {
@@ -87,6 +90,32 @@ internal static class ExtensionPass
         }
 
         context.Budget.Spend(Math.Min(budget.Spent, BytesMax));
+        return resources;
+    }
+
+    /// <summary>Applies the extensions of an earlier public listener to a set that has only a public listener.</summary>
+    public static ResourceSet Repeat(RenderContext context, PublicListenerInputs inputs, ResourceSet resources)
+    {
+        foreach (var applied in inputs.Extensions)
+        {
+            // Each change copies the listener and releases the last copy, so each has a budget of its own.
+            var budget = new RenderBudget(SizeLimits.Proxies.ConfigurationBytes);
+            var draft = new ResourceDraft(inputs.Proxy, resources, budget, applied.Extension.Required)
+            {
+                Repeated = applied,
+            };
+            if (applied.Arguments is null)
+            {
+                InvalidExtensions.Deny(draft, TrafficKey.Inbound.Direction);
+            }
+            else
+            {
+                Change(context, draft, applied.Arguments);
+            }
+
+            resources = draft.Finish(applied.Extension, applied.Arguments);
+        }
+
         return resources;
     }
 
@@ -108,6 +137,24 @@ internal static class ExtensionPass
         kind == decoded.ProxyKind
         && VersionConstraints.Hold(decoded.Extension.ConsulVersion, Version.Parse(Release.ConsulVersion))
         && (envoy is null || VersionConstraints.Hold(decoded.Extension.EnvoyVersion, envoy));
+
+    /// <summary>The denial has its own budget, because the extension may have failed for lack of one.</summary>
+    private static ResourceSet Deny(
+        ProxyRegistration proxy,
+        ResourceSet resources,
+        EnvoyExtension extension,
+        string direction
+    )
+    {
+        var draft = new ResourceDraft(
+            proxy,
+            resources,
+            new RenderBudget(2 * SizeLimits.Proxies.ConfigurationBytes),
+            isRequired: true
+        );
+        InvalidExtensions.Deny(draft, direction);
+        return draft.Finish(extension, arguments: null);
+    }
 
     private static void ChangeOrReplace(RenderContext context, ResourceDraft draft, DecodedExtension decoded)
     {

@@ -56,11 +56,24 @@ internal static class InvalidExtensions
                 or { Name: EnvoyExtensionRules.Lua or EnvoyExtensionRules.Wasm, Required: true };
         var consequence = denies ? "denies all traffic that it should check" : "is left out";
         context.Note($"the extension {GoQuote.Quote(extension.Name)} {consequence}: {fault.ReplaceLineEndings(" ")}");
-        if (!denies)
+        if (denies)
         {
-            return;
+            Deny(draft, ReadDirection(context, extension));
         }
+    }
 
+    /// <summary>Returns the direction of the listeners that an extension names. The default is inbound.</summary>
+    public static string ReadDirection(RenderContext context, EnvoyExtension extension)
+    {
+        var direction = new FreeSettings(extension.Arguments, context).Text(
+            extension.Name == EnvoyExtensionRules.Lua ? "Listener" : "ListenerType"
+        );
+        return direction == TrafficKey.Outbound.Direction ? direction : TrafficKey.Inbound.Direction;
+    }
+
+    /// <summary>Denies all traffic on a sidecar's listeners of one direction, or on all listeners of an API gateway.</summary>
+    public static void Deny(ResourceDraft draft, string direction)
+    {
         // RBAC rules without a policy allow nothing.
         var change = new ListenerChange(draft)
         {
@@ -77,10 +90,6 @@ internal static class InvalidExtensions
                 static () => new NetworkRbac { Rules = new(), StatPrefix = "invalid_extension" }
             ),
         };
-        var direction = new FreeSettings(extension.Arguments, context).Text(
-            extension.Name == EnvoyExtensionRules.Lua ? "Listener" : "ListenerType"
-        );
-        direction = direction == TrafficKey.Outbound.Direction ? direction : TrafficKey.Inbound.Direction;
         change.Apply(it =>
             draft.Proxy.Service.Kind == ServiceKinds.ApiGateway || it.TrafficKey?.Direction == direction
         );

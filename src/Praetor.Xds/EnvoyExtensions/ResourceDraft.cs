@@ -1,5 +1,7 @@
 using Envoy.Config.Cluster.V3;
 using Google.Protobuf;
+using Praetor.Model.Extensions;
+using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
 
@@ -21,6 +23,12 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
     public ResourceSet Before => before;
 
     public RenderBudget Budget => budget;
+
+    /// <summary>The earlier application of the extension that this draft repeats. Null for the first application.</summary>
+    public AppliedExtension? Repeated { get; init; }
+
+    /// <summary>The cluster that the extension calls. <see cref="CalledServers"/> sets it.</summary>
+    public string? Cluster { get; set; }
 
     /// <summary>The port that the extension names but must not call. <see cref="CalledServers"/> sets it.</summary>
     public int? BlockedPort { get; set; }
@@ -47,9 +55,21 @@ internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before,
     public void Add(Cluster cluster) =>
         _changed.Add(XdsResource.Create(ResourceType.Cluster, cluster.Name, cluster, budget));
 
-    public ResourceSet Finish()
+    /// <summary>Returns the changed resources. A changed public listener records the extension in its inputs.</summary>
+    /// <param name="extension">The extension that has made the changes.</param>
+    /// <param name="arguments">See <see cref="AppliedExtension.Arguments"/>.</param>
+    public ResourceSet Finish(EnvoyExtension extension, IExtensionArguments? arguments)
     {
-        var resources = before.With(_changed, Assignments, budget);
+        var applied = new AppliedExtension(extension, arguments, Cluster, BlockedPort);
+        var changed = _changed.Select(it =>
+            it.Inputs is { } inputs
+                ? it with
+                {
+                    Inputs = inputs with { Extensions = [.. inputs.Extensions, applied] },
+                }
+                : it
+        );
+        var resources = before.With(changed, Assignments, budget);
         resources.CalledClusters = CalledClusters;
         return resources;
     }

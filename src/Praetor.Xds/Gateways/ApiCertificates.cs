@@ -6,6 +6,7 @@ using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.Xds.Gateways;
 
@@ -23,6 +24,7 @@ internal sealed class ApiCertificates(
     IReadOnlyList<ApiGatewayListener> listeners
 )
 {
+    private readonly TlsContexts _contexts = new(frontend.Gateway.Style.CertificateForm, frontend.Resources);
     private readonly ApiGatewayTls _settings = listeners
         .Select(static it => it.Tls)
         .FirstOrDefault(static it => it.Certificates?.Count > 0, ApiGatewayTls.Empty);
@@ -93,46 +95,30 @@ internal sealed class ApiCertificates(
     {
         var served = new[] { frontend.Resources.Certificate, certificate.Validity() };
         frontend.Resources.Certificate = served.MinBy(static it => it?.NotAfter);
-        return new()
-        {
-            TlsParams = Parameters(),
-            TlsCertificates =
-            {
-                MeshIdentity.BuildInlineCertificate((certificate.Certificate, certificate.PrivateKey)),
-            },
-        };
+        var common = new CommonTlsContext { TlsParams = Parameters() };
+        _contexts.Present(
+            common,
+            new InlineCertificateSecret(certificate.Name),
+            InlineCertificateSecret.ToContent(certificate)
+        );
+        return common;
     }
 
-    /// <summary>
-    /// Uses SDS secrets, because Envoy reloads a secret's files when they are replaced. It reads a listener's files
-    /// only once.
-    /// </summary>
     private CommonTlsContext CreateContext(List<FileSystemCertificate?> certificates)
     {
         var common = new CommonTlsContext { TlsParams = Parameters() };
         foreach (var it in certificates.OfType<FileSystemCertificate>())
         {
-            frontend.Resources.Add(
-                new Secret
-                {
-                    Name = it.Name,
-                    TlsCertificate = MeshIdentity.BuildFileCertificate((it.Certificate, it.PrivateKey)),
-                }
-            );
-            common.TlsCertificateSdsSecretConfigs.Add(
-                new SdsSecretConfig
-                {
-                    Name = it.Name,
-                    SdsConfig = Basics.SameStream(frontend.Gateway.Style.FetchTimeout),
-                }
-            );
+            _contexts.Present(common, new FileCertificateSecret(it.Name), FileCertificateSecret.ToContent(it));
         }
 
         return common;
     }
 
     private CommonTlsContext BuildLeafContext() =>
-        MeshIdentity.Find(context, frontend.Gateway.Name)?.BuildContext(Parameters())
+        MeshIdentity
+            .Find(context, frontend.Gateway.Name, frontend.Gateway.Style.CertificateForm)
+            ?.BuildFrontContext(frontend.Resources, Parameters())
         ?? throw new RenderException("the gateway has no leaf certificate");
 
     private TlsParameters Parameters() =>

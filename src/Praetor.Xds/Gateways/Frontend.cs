@@ -62,6 +62,7 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
         };
         var clusters = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout)
         {
+            CertificateForm = Gateway.Style.CertificateForm,
             IsOfGateway = true,
             Place = Gateway.Place,
         };

@@ -37,7 +37,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     public static Gateway Create(RenderContext context, ProxyRegistration proxy)
     {
         var settings = new FreeSettings(proxy.Service.Proxy.Config, context);
-        return new(proxy.Identity, ListenerStyle.FromProxy(proxy.Service.Proxy, settings))
+        return new(proxy.Identity, ListenerStyle.FromProxy(proxy, settings))
         {
             ConnectTimeout = settings.Milliseconds("connect_timeout_ms") ?? default,
             IsStrictDns = NameCase.Lower(settings.Text("envoy_dns_discovery_type")) == "strict_dns",

@@ -6,6 +6,7 @@ using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.Xds.Gateways;
 
@@ -14,9 +15,9 @@ namespace Praetor.Xds.Gateways;
 /// overrides the gateway.
 /// </summary>
 /// <param name="context">Provides the leaf certificate.</param>
-/// <param name="gateway">The gateway's service name.</param>
+/// <param name="frontend">The gateway, whose resources get the secrets.</param>
 /// <param name="entry">The gateway's config entry.</param>
-internal sealed class IngressCertificates(RenderContext context, string gateway, IngressGateway entry)
+internal sealed class IngressCertificates(RenderContext context, Frontend frontend, IngressGateway entry)
 {
     // As in Consul.
     private static readonly GoDuration SdsTimeout = GoDuration.FromSeconds(5);
@@ -43,10 +44,15 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
         }
 
         // Clusters present a separate leaf certificate without DNS names, so that adding a host changes no cluster.
-        var (identity, leaf) = (MeshIdentity.Find(context, gateway), context.Read(_leaf ??= LeafForHosts()));
-        return identity is null || leaf is null
-            ? throw new RenderException("it has no certificate")
-            : Accepting((identity with { Leaf = leaf }).BuildContext(BuildParameters(listener)), listener);
+        var identity = MeshIdentity.Find(context, frontend.Gateway.Name, frontend.Gateway.Style.CertificateForm);
+        var leaf = context.Read(_leaf ??= LeafForHosts());
+        if (identity is null || leaf is null)
+        {
+            throw new RenderException("it has no certificate");
+        }
+
+        identity = identity with { Secret = LeafSecret.ForIngress(_leaf), Leaf = leaf };
+        return Accepting(identity.BuildFrontContext(frontend.Resources, BuildParameters(listener)), listener);
     }
 
     /// <summary>Null for a service without a certificate of its own.</summary>
@@ -115,7 +121,7 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
             names.Remove(reserved);
         }
 
-        return new ServiceLeafQuery(gateway) { DnsNames = string.Join(' ', names) };
+        return new ServiceLeafQuery(frontend.Gateway.Name) { DnsNames = string.Join(' ', names) };
     }
 
     private TlsParameters BuildParameters(IngressListener listener) =>

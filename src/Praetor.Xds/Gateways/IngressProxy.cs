@@ -25,7 +25,7 @@ internal sealed class IngressProxy(
     private const string Wildcard = "*";
 
     private readonly ListenerStyle _style = frontend.Gateway.Style;
-    private readonly IngressCertificates _certificates = new(context, frontend.Gateway.Name, entry);
+    private readonly IngressCertificates _certificates = new(context, frontend, entry);
 
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {

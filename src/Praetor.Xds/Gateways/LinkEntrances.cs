@@ -15,6 +15,7 @@ using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 using Praetor.Xds.Sidecars;
 using Filter = Envoy.Config.Listener.V3.Filter;
 
@@ -81,7 +82,13 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             yield break;
         }
 
-        var identity = new MeshIdentity(leaf, roots, mesh);
+        var identity = new MeshIdentity(
+            LeafSecret.ForService(Service),
+            leaf,
+            roots,
+            mesh,
+            Gateway.Style.CertificateForm
+        );
         var gateway = Gateway.For(resolver);
         var names =
             Link.ServiceKind == "destination"
@@ -128,7 +135,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
                     ServerNames = { ListNames(cluster.Name, context.AgentSettings, peers, roots) },
                 },
                 Filters = { BuildFilters(context, protocol, (identity.Mesh, peers, defaults), route, resources) },
-                TransportSocket = identity.Incoming(Protocols.Tcp, peers),
+                TransportSocket = identity.Incoming(resources, Protocols.Tcp, (Service, peers)),
             };
             context.Budget.Charge(chain.CalculateSize());
             return new Entrance(cluster.Name, chain, resources);

@@ -46,6 +46,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
             gateway.Style.FetchTimeout
         )
         {
+            CertificateForm = gateway.Style.CertificateForm,
             IsExported = true,
             Place = gateway.Place,
         };
@@ -65,7 +66,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
             return chain;
         }
 
-        if (MeshIdentity.FindForMeshGateway(context) is not { } identity)
+        if (MeshIdentity.FindForMeshGateway(context, gateway.Style.CertificateForm) is not { } identity)
         {
             return null;
         }
@@ -76,8 +77,9 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
 
         // This matches recorded Consul output, which has no ALPN protocol if only service-defaults sets the protocol.
         chain.TransportSocket = identity.Incoming(
+            resources,
             gateway.HasHttpProtocol ? backend.Chain.Protocol : Protocols.Tcp,
-            peers
+            (service, peers)
         );
         chain.Filters.Add(BuildRouter(service, backend, statPrefix));
         context.Budget.Charge(chain.CalculateSize());

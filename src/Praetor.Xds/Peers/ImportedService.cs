@@ -22,8 +22,8 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
 {
     public string Cluster => Service.ClusterIn(Bundle.TrustDomain);
 
-    public TransportSocket BuildTls(MeshIdentity caller) =>
-        caller.Outgoing(Terms.ServerName, Terms.Identities, Bundle.Pem);
+    public TransportSocket BuildTls(ResourceSet resources, MeshIdentity caller) =>
+        caller.Outgoing(resources, Terms.ServerName, Terms.Identities, Bundle with { Peer = Service.Peer });
 
     /// <summary>
     /// Points a cluster at the peer's mesh gateways, or at this datacenter's gateways if the mode is <c>local</c>.
@@ -62,7 +62,7 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
     public static PeerBundle? ReadBundle(RenderContext context, string peer)
     {
         var bundles = context.Read(new PeerBundleQuery(peer));
-        if (bundles is [var bundle] && TrustedPeers.IsUsable(bundle))
+        if (bundles is [var sent] && ParsedBundle.Read(context, sent) is var bundle && TrustedPeers.IsUsable(bundle))
         {
             return bundle;
         }

@@ -22,11 +22,12 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
     /// <summary>Returns no peers if the servers reject the query.</summary>
     public static TrustedPeers Read(RenderContext context, CallerBundlesQuery query)
     {
-        if (context.Read(query) is not { Count: > 0 } bundles || context.Require(new RootsQuery()) is not { } own)
+        if (context.Read(query) is not { Count: > 0 } sent || context.Require(new RootsQuery()) is not { } own)
         {
             return None;
         }
 
+        var bundles = sent.Select(it => ParsedBundle.Read(context, it)).ToList();
         var byDomain = bundles.ToLookup(static it => it.TrustDomain, NameCase.Comparer);
         var trusted = new List<PeerBundle>();
         foreach (var bundle in bundles)
@@ -57,7 +58,7 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
     {
         if (!IsUsable(bundle))
         {
-            return "it has sent no root certificates, or no valid trust domain";
+            return "it has sent no root certificates, a malformed one, or no valid trust domain";
         }
 
         if (NameCase.Same(bundle.TrustDomain, own.TrustDomain))

@@ -4,12 +4,13 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.Xds.Queries;
 
 /// <summary>The root certificates that proxies trust, and their trust domain.</summary>
 /// <param name="TrustDomain">The host of the mesh's SPIFFE IDs. It is empty until the CA is initialized.</param>
-/// <param name="Pem">All root certificates.</param>
+/// <param name="Pem">All root certificates that can be parsed.</param>
 internal sealed record TrustRoots(string TrustDomain, string Pem);
 
 /// <summary>Watches the root certificates of the mesh's CA.</summary>
@@ -29,7 +30,7 @@ internal sealed record RootsQuery : Query<TrustRoots>
             new DCSpecificRequest { Datacenter = context.Datacenter },
             static reply => new TrustRoots(
                 reply.TrustDomain,
-                string.Concat((reply.Roots ?? []).Select(static root => root.RootCert.TrimEnd('\n') + "\n"))
+                string.Concat((reply.Roots ?? []).Select(static root => CertificatePem.Normalize(root.RootCert)))
             ),
             cancellationToken
         );
@@ -66,8 +67,14 @@ internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
             Index = context.Index,
         };
         var reply = await context.Agent.Leaves.ReadAsync(query, cancellationToken);
-        return reply.Result.TryGet(out var leaf, out var error) ? new QueryResult(leaf.ModifyIndex, leaf) : error;
+        return reply.Result.TryGet(out var leaf, out var error) ? ToResult(leaf, context.Index) : error;
     }
+
+    /// <summary>Rejects a malformed certificate, so that proxies keep their last one. Only a new certificate is parsed.</summary>
+    public static RpcResult<QueryResult> ToResult(IssuedCert leaf, ulong lastIndex) =>
+        leaf.ModifyIndex == lastIndex || CertificatePem.Normalize(leaf.CertPEM) is not null
+            ? new QueryResult(leaf.ModifyIndex, leaf)
+            : new RpcError(RpcErrorCode.NotReady, "the CA has issued a malformed certificate");
 }
 
 /// <summary>
@@ -91,7 +98,9 @@ internal sealed record MeshGatewayLeafQuery : Query<IssuedCert>
             Index = context.Index,
         };
         var reply = await context.Agent.Leaves.ReadAsync(query, cancellationToken);
-        return reply.Result.TryGet(out var leaf, out var error) ? new QueryResult(leaf.ModifyIndex, leaf) : error;
+        return reply.Result.TryGet(out var leaf, out var error)
+            ? ServiceLeafQuery.ToResult(leaf, context.Index)
+            : error;
     }
 }
 

@@ -14,6 +14,8 @@ namespace Praetor.Xds.Resources;
 /// <summary>Creates Envoy clusters, and applies the settings that all kinds of proxies share.</summary>
 internal static class Clusters
 {
+    public const string AggregateType = "envoy.clusters.aggregate";
+
     // Envoy's default.
     private const ulong RingSizeMinDefault = 1024;
 
@@ -91,7 +93,7 @@ internal static class Clusters
             AltStatName = name,
             ClusterType = new()
             {
-                Name = "envoy.clusters.aggregate",
+                Name = AggregateType,
                 TypedConfig = Basics.Pack(new ClusterConfig { Clusters = { members } }),
             },
             ConnectTimeout = ToTimeout(connectTimeout),

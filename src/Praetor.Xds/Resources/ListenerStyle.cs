@@ -11,6 +11,7 @@ using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
+using Praetor.Xds.Secrets;
 using Tracing = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.Tracing;
 
 namespace Praetor.Xds.Resources;
@@ -33,16 +34,19 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// <summary>The setting <c>max_request_headers_kb</c>; null for Envoy's default.</summary>
     public uint? HeadersKiB { get; init; }
 
+    public CertificateForm CertificateForm { get; init; }
+
     /// <inheritdoc cref="NodeKey.TextLength"/>
     public long TextLength => TracingJson.Length + new AccessLogSink(Logs).TextLength;
 
-    public static ListenerStyle FromProxy(ConnectProxyConfig proxy, FreeSettings settings) =>
+    public static ListenerStyle FromProxy(ProxyRegistration proxy, FreeSettings settings) =>
         new(
-            proxy.AccessLogs,
+            proxy.Service.Proxy.AccessLogs,
             settings.Text("envoy_listener_tracing_json"),
             settings.Milliseconds("xds_fetch_timeout_ms") ?? default
         )
         {
+            CertificateForm = proxy.CertificateForm,
             HeadersKiB = settings.Number("max_request_headers_kb", HeadersKiBMax) is > 0 and var size
                 ? (uint)size
                 : null,

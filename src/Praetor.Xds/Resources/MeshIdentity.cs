@@ -1,6 +1,5 @@
 using Envoy.Config.Core.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
-using Envoy.Type.Matcher.V3;
 using Google.Protobuf;
 using Praetor.Foundation.Network;
 using Praetor.Mesh.Spiffe;
@@ -9,39 +8,37 @@ using Praetor.Model.Mesh;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
 using Praetor.Xds.Queries;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.Xds.Resources;
 
 /// <summary>Holds a proxy's certificates and settings for mTLS, and creates transport sockets from them.</summary>
+/// <param name="Secret">The secret of the leaf certificate.</param>
 /// <param name="Leaf">The certificate that the proxy presents, with its key.</param>
 /// <param name="Roots">The trusted root certificates.</param>
 /// <param name="Mesh">The <c>mesh</c> config entry, or an empty one.</param>
-internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfig Mesh)
+/// <param name="Form">How the proxy receives the certificates.</param>
+internal sealed record MeshIdentity(
+    LeafSecret Secret,
+    IssuedCert Leaf,
+    TrustRoots Roots,
+    MeshConfig Mesh,
+    CertificateForm Form
+)
 {
     /// <summary>Returns a service's identity. While an input is missing, it returns null and the proxy waits.</summary>
-    public static MeshIdentity? Find(RenderContext renderContext, string service) =>
-        (
-            renderContext.Require(new ServiceLeafQuery(service)),
-            renderContext.Require(new RootsQuery()),
-            FindMesh(renderContext)
-        )
-            is ({ } leaf, { } roots, { } mesh)
-            ? new(leaf, roots, mesh)
-            : null;
+    public static MeshIdentity? Find(RenderContext renderContext, string service, CertificateForm form)
+    {
+        var secret = LeafSecret.ForService(service);
+        return Find(renderContext, secret, renderContext.Require(secret.Query), form);
+    }
 
     /// <summary>
     /// Returns a mesh gateway's identity, or null while an input is missing. If the token may not get the leaf
     /// certificate, the gateway continues without it.
     /// </summary>
-    public static MeshIdentity? FindForMeshGateway(RenderContext renderContext) =>
-        (
-            renderContext.Read(new MeshGatewayLeafQuery()),
-            renderContext.Require(new RootsQuery()),
-            FindMesh(renderContext)
-        )
-            is ({ } leaf, { } roots, { } mesh)
-            ? new(leaf, roots, mesh)
-            : null;
+    public static MeshIdentity? FindForMeshGateway(RenderContext renderContext, CertificateForm form) =>
+        Find(renderContext, LeafSecret.ForMeshGateway, renderContext.Read(LeafSecret.ForMeshGateway.Query), form);
 
     public static MeshConfig? FindMesh(RenderContext renderContext) =>
         renderContext.Require(EntriesQuery.Mesh) is { } entries
@@ -51,50 +48,31 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     /// <summary>The SPIFFE ID that the instances of a service present.</summary>
     public ServiceSpiffeId GetId(string service, string datacenter) => new(Roots.TrustDomain, datacenter, service);
 
-    /// <summary>Configures outgoing connections. Only a certificate with the expected SPIFFE ID is accepted.</summary>
-    public TransportSocket Outgoing(string sni, SpiffeId expected) => Outgoing(sni, [expected.ToString()], Roots.Pem);
-
     /// <summary>
-    /// Configures outgoing connections with the given root certificates. Pass at least one expected ID.
+    /// Configures outgoing connections. Only a certificate with the expected SPIFFE ID is accepted. As with the following
+    /// methods, <c>resources</c> gets the secrets that the result names.
     /// </summary>
-    public TransportSocket Outgoing(string sni, IReadOnlyList<string> expected, string roots)
-    {
-        var common = Common(Mesh.Tls?.Outgoing);
-        common.ValidationContext = new CertificateValidationContext
-        {
-            TrustedCa = Basics.Inline(roots),
-            MatchSubjectAltNames = { expected.Select(static it => new StringMatcher { Exact = it }) },
-        };
-        return CreateSocket(new UpstreamTlsContext { CommonTlsContext = common, Sni = sni });
-    }
+    public TransportSocket Outgoing(ResourceSet resources, string sni, SpiffeId expected) =>
+        Outgoing(resources, sni, [expected.ToString()], (new RootsSecret(), Roots.Pem));
 
-    /// <summary>
-    /// Configures incoming connections. With peers, each root certificate is trusted only for its own trust domain.
-    /// </summary>
-    public TransportSocket Incoming(string protocol, TrustedPeers peers)
+    /// <summary>Configures outgoing connections to a peer's service. Pass at least one expected ID.</summary>
+    public TransportSocket Outgoing(
+        ResourceSet resources,
+        string sni,
+        IReadOnlyList<string> expected,
+        PeerBundle peer
+    ) => Outgoing(resources, sni, expected, (new PeerRootsSecret(peer.Peer), peer.Pem));
+
+    /// <summary>Configures incoming connections to a service, from this cluster and from the given peers.</summary>
+    public TransportSocket Incoming(ResourceSet resources, string protocol, (string Service, TrustedPeers Peers) callee)
     {
-        var common = Common(Mesh.Tls?.Incoming);
-        if (peers.All.Count > 0)
-        {
-            var domains = peers
-                .All.Select(static it => new TrustRoots(it.TrustDomain, it.Pem))
-                .Append(Roots)
-                .DistinctBy(static it => it.TrustDomain, StringComparer.Ordinal)
-                .OrderBy(static it => it.TrustDomain, StringComparer.Ordinal)
-                .Select(static it => new SPIFFECertValidatorConfig.Types.TrustDomain
-                {
-                    Name = it.TrustDomain,
-                    TrustBundle = Basics.Inline(it.Pem),
-                });
-            common.ValidationContext = new CertificateValidationContext
-            {
-                CustomValidatorConfig = new TypedExtensionConfig
-                {
-                    Name = "envoy.tls.cert_validator.spiffe",
-                    TypedConfig = Basics.Pack(new SPIFFECertValidatorConfig { TrustDomains = { domains } }),
-                },
-            };
-        }
+        var contexts = new TlsContexts(Form, resources);
+        var common = Present(contexts, BuildParameters(Mesh.Tls?.Incoming));
+        contexts.VerifyClients(
+            common,
+            new InboundRootsSecret(callee.Service, callee.Peers),
+            SecretContent.FromRoots(Roots, callee.Peers)
+        );
 
         return Accepting(common, protocol, requiresCertificate: true);
     }
@@ -132,19 +110,16 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
         };
 
     /// <summary>
-    /// Creates a TLS context with the leaf and root certificates. It uses the given parameters instead of the
-    /// <c>mesh</c> config entry.
+    /// Creates the TLS context for a port of an ingress or API gateway. It uses the given parameters instead of the <c>mesh</c>
+    /// config entry.
     /// </summary>
-    public CommonTlsContext BuildContext(TlsParameters parameters) =>
-        new()
-        {
-            TlsParams = parameters,
-            TlsCertificates = { BuildInlineCertificate((Leaf.CertPEM, Leaf.PrivateKeyPEM)) },
-            ValidationContext = new CertificateValidationContext { TrustedCa = Basics.Inline(Roots.Pem) },
-        };
-
-    public static TlsCertificate BuildInlineCertificate((string Certificate, string Key) pem) =>
-        new() { CertificateChain = ToInlinePem(pem.Certificate), PrivateKey = ToInlinePem(pem.Key) };
+    public CommonTlsContext BuildFrontContext(ResourceSet resources, TlsParameters parameters)
+    {
+        var contexts = new TlsContexts(Form, resources);
+        var common = Present(contexts, parameters);
+        contexts.VerifyClients(common, new RootsSecret(), SecretContent.FromRoots(Roots.Pem));
+        return common;
+    }
 
     /// <summary>A certificate that the proxy reads from its own disk.</summary>
     public static TlsCertificate BuildFileCertificate((string Certificate, string Key) paths) =>
@@ -154,12 +129,38 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             PrivateKey = new DataSource { Filename = paths.Key },
         };
 
-    private CommonTlsContext Common(MeshTlsParameters? parameters) =>
-        BuildContext(
-            BuildParameters(parameters?.TlsMinVersion ?? "", parameters?.TlsMaxVersion ?? "", parameters?.CipherSuites)
-        );
+    private static MeshIdentity? Find(
+        RenderContext renderContext,
+        LeafSecret secret,
+        IssuedCert? leaf,
+        CertificateForm form
+    ) =>
+        (renderContext.Require(new RootsQuery()), FindMesh(renderContext)) is ({ } roots, { } mesh) && leaf is not null
+            ? new(secret, leaf, roots, mesh, form)
+            : null;
 
-    private static DataSource ToInlinePem(string pem) => Basics.Inline(pem.EndsWith('\n') ? pem : pem + "\n");
+    private TransportSocket Outgoing(
+        ResourceSet resources,
+        string sni,
+        IReadOnlyList<string> expected,
+        (SecretNode Secret, string Pem) roots
+    )
+    {
+        var contexts = new TlsContexts(Form, resources);
+        var common = Present(contexts, BuildParameters(Mesh.Tls?.Outgoing));
+        contexts.VerifyServers(common, roots.Secret, SecretContent.FromRoots(roots.Pem), expected);
+        return CreateSocket(new UpstreamTlsContext { CommonTlsContext = common, Sni = sni });
+    }
+
+    private CommonTlsContext Present(TlsContexts contexts, TlsParameters parameters)
+    {
+        var common = new CommonTlsContext { TlsParams = parameters };
+        contexts.Present(common, Secret, LeafSecret.ToContent(Leaf));
+        return common;
+    }
+
+    private static TlsParameters BuildParameters(MeshTlsParameters? parameters) =>
+        BuildParameters(parameters?.TlsMinVersion ?? "", parameters?.TlsMaxVersion ?? "", parameters?.CipherSuites);
 
     private static TlsParameters.Types.TlsProtocol ParseVersion(string name) =>
         name switch

@@ -30,7 +30,9 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<Resourc
 
     protected override ResourceSet? Render(RenderContext context)
     {
-        var resources = context.Require(new ProxyPlan(Proxy, EnvoyVersion, IsOverdue))?.WithAssignments(context);
+        var resources = context
+            .Require(new PlanWithSecrets(new(Proxy, EnvoyVersion, IsOverdue)))
+            ?.WithAssignments(context);
         if (resources is not null && Proxy.Service.Kind == ServiceKinds.ConnectProxy)
         {
             resources.Leaf = context.Read(new ServiceLeafQuery(Proxy.Identity));
@@ -40,8 +42,21 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<Resourc
     }
 }
 
+/// <summary>Adds the secrets to a plan. This is a separate node, so that a change of endpoints reads no secret.</summary>
+internal sealed record PlanWithSecrets(ProxyPlan Plan) : Derived<ResourceSet>
+{
+    public override string Subject => Plan.Subject;
+
+    /// <summary>The plan and each secret have their own limits.</summary>
+    public override long BytesMax => long.MaxValue;
+
+    public override bool OmitsLateInputs => Plan.IsOverdue;
+
+    protected override ResourceSet? Render(RenderContext context) => context.Require(Plan)?.WithSecrets(context);
+}
+
 /// <summary>
-/// Renders the clusters, listeners and routes for the proxy's kind, and lists the load assignments that they need.
+/// Renders the clusters, listeners and routes for the proxy's kind, and lists the load assignments and secrets that they need.
 /// </summary>
 internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, bool IsOverdue) : DerivedResources
 {

@@ -1,11 +1,12 @@
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
-using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Graph;
+using Praetor.Xds.Secrets;
+using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Resources;
 
@@ -27,6 +28,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         ResourceTypes.All.Count
     ];
     private readonly List<Assignment> _assignments = [];
+    private Dictionary<string, SecretNode>? _secrets;
 
     /// <summary>The reason for rejecting the proxy's stream, or null if the proxy is served.</summary>
     public string? Rejection { get; init; }
@@ -84,6 +86,8 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <summary>The budget charge for one pass over all resource names.</summary>
     public long IndexBytes => BytesPerName * (_assignments.Count + _byType.Sum(static it => it?.Count ?? 0L));
 
+    private IEnumerable<SecretNode> SecretNodes => _secrets?.Values ?? Enumerable.Empty<SecretNode>();
+
     public IReadOnlyDictionary<string, XdsResource> this[ResourceType type] => _byType[(int)type] ?? None;
 
     public bool IsSentWhenEmpty(ResourceType type) => SentWhenEmpty.Contains(type);
@@ -97,6 +101,7 @@ internal sealed class ResourceSet(RenderBudget budget)
             XdsResource.Create(ResourceType.Cluster, cluster.Name, cluster, budget) with
             {
                 Children = hasAssignment ? [cluster.Name] : [],
+                IsAggregate = cluster.ClusterType?.Name == Clusters.AggregateType,
                 TrafficKey = TrafficKey,
             }
         );
@@ -104,11 +109,20 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     /// <param name="listener">The listener to add.</param>
     /// <param name="routes">The names of the route configurations that its filters refer to.</param>
-    public void Add(Listener listener, IEnumerable<string> routes) =>
+    /// <param name="inputs">See <see cref="XdsResource.Inputs"/>.</param>
+    public void Add(Listener listener, IEnumerable<string> routes, PublicListenerInputs? inputs = null) =>
         Add(
             XdsResource.Create(ResourceType.Listener, listener.Name, listener, budget) with
             {
                 Children = [.. routes],
+                Secrets =
+                [
+                    .. ListenerStyle
+                        .ListChains(listener)
+                        .SelectMany(TlsContexts.ListSecrets)
+                        .Distinct(StringComparer.Ordinal),
+                ],
+                Inputs = inputs,
                 TrafficKey = TrafficKey,
             }
         );
@@ -119,7 +133,15 @@ internal sealed class ResourceSet(RenderBudget budget)
         Add(XdsResource.Create(ResourceType.Route, routes.Name, routes, budget) with { TrafficKey = TrafficKey });
     }
 
-    public void Add(Secret secret) => Add(XdsResource.Create(ResourceType.Secret, secret.Name, secret, budget));
+    /// <summary>Lists a secret for <see cref="WithSecrets"/>.</summary>
+    public void Add(SecretNode secret)
+    {
+        // Only the services of a gateway can have more secrets than clusters, so only their names need a charge of their own.
+        if (List(secret) && secret is InboundRootsSecret)
+        {
+            budget.Charge(ReconnectRequest.ChargeFor(secret.Name));
+        }
+    }
 
     public void Add(Assignment assignment)
     {
@@ -135,6 +157,11 @@ internal sealed class ResourceSet(RenderBudget budget)
             Add(resource);
         }
 
+        foreach (var secret in other?.SecretNodes ?? [])
+        {
+            List(secret);
+        }
+
         _assignments.AddRange(other?._assignments ?? []);
         DefaultClusters.AddRange(other?.DefaultClusters ?? []);
         if (other?.Displaced is { } displaced)
@@ -143,20 +170,30 @@ internal sealed class ResourceSet(RenderBudget budget)
         }
     }
 
-    /// <summary>The set with its load assignments rendered. The other resources are shared, not copied.</summary>
-    public ResourceSet WithAssignments(RenderContext context)
+    /// <summary>The set with its secrets rendered. The other resources are shared, not copied.</summary>
+    public ResourceSet WithSecrets(RenderContext context)
     {
-        var whole = EmptyLike(context.Budget);
-        _byType.CopyTo(whole._byType, 0);
-        foreach (var assignment in _assignments)
-        {
-            if (context.Read(assignment) is { } resource)
-            {
-                whole.Add(resource);
-            }
-        }
-
+        var whole = WithRendered(context, SecretNodes);
+        whole._assignments.AddRange(_assignments);
         return whole;
+    }
+
+    /// <summary>The set with its load assignments rendered. The other resources are shared, not copied.</summary>
+    public ResourceSet WithAssignments(RenderContext context) => WithRendered(context, _assignments);
+
+    /// <summary>Returns a copy of a complete configuration, with other secrets and listeners.</summary>
+    public ResourceSet With(
+        IReadOnlyDictionary<string, XdsResource> secrets,
+        IReadOnlyDictionary<string, XdsResource> listeners
+    )
+    {
+        var copy = EmptyLike(budget);
+        _byType.CopyTo(copy._byType, 0);
+        copy._byType[(int)ResourceType.Secret] =
+            secrets as Dictionary<string, XdsResource> ?? new(secrets, StringComparer.Ordinal);
+        copy._byType[(int)ResourceType.Listener] =
+            listeners as Dictionary<string, XdsResource> ?? new(listeners, StringComparer.Ordinal);
+        return copy;
     }
 
     /// <summary>
@@ -172,6 +209,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         }
 
         copy._assignments.AddRange(assignments);
+        copy._secrets = _secrets;
         return copy;
     }
 
@@ -181,7 +219,25 @@ internal sealed class ResourceSet(RenderBudget budget)
         && KeptListeners.SequenceEqual(other.KeptListeners)
         && DefaultClusters.SequenceEqual(other.DefaultClusters)
         && _assignments.SequenceEqual(other._assignments)
+        && SecretNodes.SequenceEqual(other.SecretNodes)
         && ResourceTypes.All.All(type => this[type].Values.SequenceEqual(other[type].Values));
+
+    private bool List(SecretNode secret) => (_secrets ??= new(StringComparer.Ordinal)).TryAdd(secret.Name, secret);
+
+    private ResourceSet WithRendered(RenderContext context, IEnumerable<NodeKey<XdsResource>> nodes)
+    {
+        var whole = EmptyLike(context.Budget);
+        _byType.CopyTo(whole._byType, 0);
+        foreach (var node in nodes)
+        {
+            if (context.Read(node) is { } resource)
+            {
+                whole.Add(resource);
+            }
+        }
+
+        return whole;
+    }
 
     private ResourceSet EmptyLike(RenderBudget other) =>
         new(other)

@@ -7,6 +7,7 @@ using Praetor.Model.Chains;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
 using Praetor.Xds.Queries;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.Xds.Resources;
 
@@ -31,6 +32,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     /// </summary>
     public bool IsExported { get; init; }
 
+    public required CertificateForm CertificateForm { get; init; }
+
     /// <summary>The locality of the downstream proxy.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
@@ -50,8 +53,8 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         var needsTls = !IsExported || Protocols.IsHttp(chain?.Protocol ?? "");
         var identity =
             !needsTls ? null
-            : IsExported ? MeshIdentity.FindForMeshGateway(context)
-            : MeshIdentity.Find(context, Caller);
+            : IsExported ? MeshIdentity.FindForMeshGateway(context, CertificateForm)
+            : MeshIdentity.Find(context, Caller, CertificateForm);
         if ((needsTls && identity is null) || (chain, found, import) is (null, null, null))
         {
             return null;
@@ -113,7 +116,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             resources.Add(assignment);
         }
 
-        resources.Add(cluster.Secured(import.BuildTls(identity)));
+        resources.Add(cluster.Secured(import.BuildTls(resources, identity)));
     }
 
     private void AddQuery(
@@ -132,7 +135,9 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                 .Discovered(name, Upstream.ConnectTimeout, FetchTimeout)
                 .Limited(context, Upstream.Limits, Upstream.HealthCheck)
                 .Speaking(Upstream.Protocol);
-        resources.Add(cluster.Secured(identity.Outgoing(name, identity.GetId(found.Service, found.Datacenter))));
+        resources.Add(
+            cluster.Secured(identity.Outgoing(resources, name, identity.GetId(found.Service, found.Datacenter)))
+        );
         resources.Add(new LoadAssignment(cluster.Name, query));
     }
 
@@ -212,7 +217,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
         if (target.Peer.Length == 0)
         {
-            cluster.TransportSocket = identity is null ? null : BuildTls(target, identity);
+            cluster.TransportSocket = identity is null ? null : BuildTls(resources, target, identity);
             assignment = BuildAssignment(cluster.Name, target, context.AgentSettings) with
             {
                 Near = FindPreferredPlace(context, target),
@@ -223,7 +228,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             && context.Read(new ImportedService(new(target.Service, target.Peer))) is { } import
         )
         {
-            cluster.TransportSocket = import.BuildTls(identity);
+            cluster.TransportSocket = import.BuildTls(resources, identity);
             assignment = import.Connect(context, cluster, target.MeshGateway.Mode);
         }
         else
@@ -272,8 +277,9 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             : null;
     }
 
-    private static TransportSocket BuildTls(ChainTarget target, MeshIdentity identity) =>
+    private static TransportSocket BuildTls(ResourceSet resources, ChainTarget target, MeshIdentity identity) =>
         identity.Outgoing(
+            resources,
             target.Sni,
             identity.GetId(target.Service, target.Datacenter) with
             {

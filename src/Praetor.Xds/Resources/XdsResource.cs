@@ -4,12 +4,11 @@ using Envoy.Config.Route.V3;
 using Google.Protobuf;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Graph;
+using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>
-/// The types of resources that proxies get. Certificates are inside clusters and listeners; a secret only names files.
-/// </summary>
+/// <summary>The types of resources that proxies get.</summary>
 internal enum ResourceType
 {
     Cluster,
@@ -54,17 +53,26 @@ internal sealed record XdsResource
     public ResourceType Type { get; }
 
     /// <summary>Shared between streams, and never changed.</summary>
-    public VersionedResource Message { get; }
+    public VersionedResource Message { get; private init; }
 
     public string Name => Message.Name;
 
-    /// <summary>The SHA-256 of its bytes, in hex.</summary>
+    /// <summary>The SHA-256 of its bytes, in hex. For a secret, see <see cref="Xds.Secrets.SecretVersion"/>.</summary>
     public string Version => Message.Version;
 
     /// <summary>
     /// The names of the dependent resources: a cluster's load assignment, or a listener's route configurations.
     /// </summary>
     public IReadOnlyList<string> Children { get; init; } = [];
+
+    /// <summary>The names of the secrets that a listener uses.</summary>
+    public IReadOnlyList<string> Secrets { get; init; } = [];
+
+    /// <summary>Whether this is an aggregate cluster, which implements a failover.</summary>
+    public bool IsAggregate { get; init; }
+
+    /// <summary>What a sidecar's public listener was rendered from. Null for any other resource.</summary>
+    public PublicListenerInputs? Inputs { get; init; }
 
     /// <summary>
     /// Whether this is a placeholder for a resource that is not known yet. It never replaces a resource that the proxy
@@ -87,7 +95,10 @@ internal sealed record XdsResource
         return Encode(type, name, EnvoyRules.Checked(value));
     }
 
-    /// <summary>Creates a load assignment or route configuration without content. Returns null for the other types.</summary>
+    /// <summary>
+    /// Creates a load assignment or route configuration without content. Returns null for the other types. An empty secret would
+    /// turn off the verification of clients.
+    /// </summary>
     public static XdsResource? CreateEmpty(ResourceType type, string name) =>
         type switch
         {
@@ -121,13 +132,20 @@ internal sealed record XdsResource
         value.MergeFrom(Message.Resource.Value);
         change(value);
         budget.Spend(-Message.Resource.Value.Length);
-        return Create(Type, Name, value, budget) with
-        {
-            Children = Children,
-            IsPlaceholder = IsPlaceholder,
-            TrafficKey = TrafficKey,
-        };
+        return this with { Message = Create(Type, Name, value, budget).Message, Payer = null };
     }
+
+    /// <summary>Returns the same bytes under another version.</summary>
+    public XdsResource WithVersion(string version) =>
+        this with
+        {
+            Message = new VersionedResource
+            {
+                Name = Name,
+                Version = version,
+                Resource = Message.Resource,
+            },
+        };
 
     public bool Equals(XdsResource? other) =>
         Version == other?.Version && IsPlaceholder == other.IsPlaceholder && TrafficKey == other.TrafficKey;

@@ -3,6 +3,7 @@ using Praetor.Model.Chains;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.Xds.Sidecars;
 
@@ -55,7 +56,8 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
 internal sealed record DirectTarget(string Service, IReadOnlyList<string> Addresses, ResourceSet Cluster);
 
 /// <summary>Finds the targets of a discovery chain in this datacenter whose instances may be dialed directly.</summary>
-internal sealed record DirectTargets(ChainQuery Chain, string Caller) : Derived<IReadOnlyList<DirectTarget>>
+internal sealed record DirectTargets(ChainQuery Chain, string Caller, CertificateForm CertificateForm)
+    : Derived<IReadOnlyList<DirectTarget>>
 {
     // This charge makes a chain with thousands of targets fail before their instances are queried.
     private const long BytesPerTarget = 4 * 1024;
@@ -72,12 +74,19 @@ internal sealed record DirectTargets(ChainQuery Chain, string Caller) : Derived<
         }
 
         context.Budget.Charge((targets.Count - 1) * BytesPerTarget);
+        var local = targets
+            .Values.Where(it =>
+                it is { Peer: "", External: false } && it.Datacenter == context.AgentSettings.Datacenter
+            )
+            .OrderBy(static it => it.ID, StringComparer.Ordinal)
+            .DistinctBy(static it => it.Service, StringComparer.Ordinal);
+
+        // An application that dials an address has chosen the instance itself, so subsets do not apply.
         return
         [
-            .. from target in targets.Values.OrderBy(static it => it.ID, StringComparer.Ordinal)
-            where target is { Peer: "", External: false } && target.Datacenter == context.AgentSettings.Datacenter
+            .. from target in local
             let claimed = context.Read(
-                new ClaimedAddresses(UpstreamClusters.BuildInstancesQuery(target, context.AgentSettings))
+                new ClaimedAddresses(new MeshInstancesQuery(target.Service, Datacenter: "", Filter: ""))
                 {
                     AreAllDirect = target.TransparentProxy.DialedDirectly,
                 }
@@ -91,14 +100,14 @@ internal sealed record DirectTargets(ChainQuery Chain, string Caller) : Derived<
 
     private ResourceSet? BuildDirectCluster(RenderContext context, ChainTarget target)
     {
-        if (MeshIdentity.Find(context, Caller) is not { } identity)
+        if (MeshIdentity.Find(context, Caller, CertificateForm) is not { } identity)
         {
             return null;
         }
 
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(target.Service) };
         var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
-        var tls = identity.Outgoing(sni, identity.GetId(target.Service, target.Datacenter));
+        var tls = identity.Outgoing(resources, sni, identity.GetId(target.Service, target.Datacenter));
         resources.Add(Clusters.ForOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
         return resources;
     }

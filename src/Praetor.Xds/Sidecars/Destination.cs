@@ -6,6 +6,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.Xds.Sidecars;
 
@@ -26,8 +27,12 @@ internal sealed record DestinationClusters(
 /// <summary>
 /// Renders the clusters of a destination. The node has no value if the service's defaults define no destination.
 /// </summary>
-internal sealed record Destination(string Service, string Caller, GoDuration FetchTimeout)
-    : Derived<DestinationClusters>
+internal sealed record Destination(
+    string Service,
+    string Caller,
+    GoDuration FetchTimeout,
+    CertificateForm CertificateForm
+) : Derived<DestinationClusters>
 {
     public override string Subject => $"the destination {GoQuote.Quote(Service)}";
 
@@ -53,7 +58,7 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
     {
         var entries = context.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service));
         if (
-            MeshIdentity.Find(context, Caller) is not { } identity
+            MeshIdentity.Find(context, Caller, CertificateForm) is not { } identity
             || entries is not [var entry, ..]
             || entry.As<ServiceDefaults>()
                 is not { Destination: { Port: > 0 and <= ushort.MaxValue } destination } defaults
@@ -84,7 +89,7 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
                 EnvoyRules.Checked(CreateHost(address, destination.Port, name));
             }
 
-            var tls = identity.Outgoing(name, identity.GetId(Service, context.AgentSettings.Datacenter));
+            var tls = identity.Outgoing(resources, name, identity.GetId(Service, context.AgentSettings.Datacenter));
             resources.Add(Clusters.ForService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
             resources.Add(new LoadAssignment(name, new DestinationGatewaysQuery(Service)));
 

@@ -32,12 +32,11 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Inbound };
         try
         {
-            if (new PublicListener(context, Proxy, Style, protocol).At(host) is not { } listener)
+            var inputs = PublicListener.ReadInputs(context, Proxy, settings);
+            if (!new PublicListener(context, inputs, Proxy.Identity).TryAddTo(resources))
             {
                 return null;
             }
-
-            resources.Add(listener, routes: []);
         }
         catch (RenderException fault)
         {
@@ -47,11 +46,12 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
 
         resources.Add(BuildLocalCluster(context, settings, protocol));
         resources.TrafficKey = null;
+        var firstProtocols = new Dictionary<int, string>();
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))
         {
             try
             {
-                AddExposed(context, resources, settings, host, path);
+                AddExposed(context, resources, settings, (host, firstProtocols), path);
             }
             catch (RenderException fault)
             {
@@ -109,10 +109,11 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         RenderContext context,
         ResourceSet resources,
         FreeSettings settings,
-        InboundHost host,
+        (InboundHost Host, Dictionary<int, string> FirstProtocols) exposed,
         ExposePath path
     )
     {
+        var (host, firstProtocols) = exposed;
         if (Proxy.WithheldPaths.Contains(path))
         {
             throw new RenderException(
@@ -124,7 +125,10 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         var cluster = LocalCluster;
         if (path.LocalPathPort != Config.LocalServicePort)
         {
-            cluster = string.Create(CultureInfo.InvariantCulture, $"exposed_cluster_{path.LocalPathPort}");
+            // A cluster has one protocol, so the second protocol of a port needs a cluster of its own.
+            firstProtocols.TryAdd(path.LocalPathPort, protocol);
+            var suffix = firstProtocols[path.LocalPathPort] == protocol ? "" : $"_{protocol}";
+            cluster = string.Create(CultureInfo.InvariantCulture, $"exposed_cluster_{path.LocalPathPort}{suffix}");
             resources.Add(ApplicationCluster(cluster, settings, path.LocalPathPort).Speaking(protocol));
         }
 

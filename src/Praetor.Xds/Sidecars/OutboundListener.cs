@@ -52,7 +52,7 @@ internal sealed class OutboundListener(
     {
         var services = context.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
         var destinations = context.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
-        var identity = MeshIdentity.Find(context, proxy.Identity);
+        var mesh = MeshIdentity.FindMesh(context);
         var reached = Reach(services);
         AddImports();
         AddServices(reached);
@@ -60,7 +60,7 @@ internal sealed class OutboundListener(
         AddDestinations(destinations);
 
         FilterChain? passthrough = null;
-        if (identity?.Mesh.TransparentProxy.MeshDestinationsOnly == false)
+        if (mesh?.TransparentProxy.MeshDestinationsOnly == false)
         {
             resources.Add(Clusters.ForOriginalDestination(Passthrough, default));
             passthrough = new FilterChain { Filters = { style.Tcp(context, $"upstream.{Passthrough}", Passthrough) } };
@@ -111,11 +111,15 @@ internal sealed class OutboundListener(
             };
             var target = UpstreamTarget.Create(context, upstream, _config.MeshGateway);
             var clusters = context.Read(
-                new UpstreamClusters(target, proxy.Identity, style.FetchTimeout) { Place = proxy.Place }
+                new UpstreamClusters(target, proxy.Identity, style.FetchTimeout)
+                {
+                    CertificateForm = style.CertificateForm,
+                    Place = proxy.Place,
+                }
             );
             var filter = context.Read(new UpstreamFilter(target, style));
             var query = target.Chain!; // A local service always has a chain query.
-            var targets = context.Read(new DirectTargets(query, proxy.Identity)) ?? [];
+            var targets = context.Read(new DirectTargets(query, proxy.Identity, style.CertificateForm)) ?? [];
 
             // A service keeps its own addresses wherever its chain leads, so they come from all of its instances.
             var own = context.Read(new ClaimedAddresses(new MeshInstancesQuery(name, Datacenter: "", Filter: "")));
@@ -164,7 +168,12 @@ internal sealed class OutboundListener(
             {
                 Protocol = "",
             };
-            var clusters = context.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
+            var clusters = context.Read(
+                new UpstreamClusters(target, proxy.Identity, style.FetchTimeout)
+                {
+                    CertificateForm = style.CertificateForm,
+                }
+            );
             var filter = context.Read(new UpstreamFilter(target, style));
             var claims = context.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)));
             if (clusters is not null && filter is not null)
@@ -209,7 +218,7 @@ internal sealed class OutboundListener(
         {
             if (UpstreamTarget.Create(context, upstream, _config.MeshGateway).Chain is { } query)
             {
-                AddDirect(context.Read(new DirectTargets(query, proxy.Identity)) ?? []);
+                AddDirect(context.Read(new DirectTargets(query, proxy.Identity, style.CertificateForm)) ?? []);
             }
         }
     }
@@ -240,7 +249,10 @@ internal sealed class OutboundListener(
         var byPort = new SortedDictionary<int, (string Protocol, RouteConfiguration Routes)>();
         foreach (var name in names)
         {
-            if (context.Read(new Destination(name, proxy.Identity, style.FetchTimeout)) is not { } destination)
+            if (
+                context.Read(new Destination(name, proxy.Identity, style.FetchTimeout, style.CertificateForm))
+                is not { } destination
+            )
             {
                 continue;
             }

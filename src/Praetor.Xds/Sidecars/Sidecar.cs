@@ -28,7 +28,7 @@ internal static class Sidecar
     {
         var proxy = registration.Service.Proxy;
         var settings = new FreeSettings(proxy.Config, context);
-        var style = ListenerStyle.FromProxy(proxy, settings);
+        var style = ListenerStyle.FromProxy(registration, settings);
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Outbound };
         resources.Add(context.Require(new Inbound(registration, style)));
         resources.Add(context.Read(new JwtProviders())?.Clusters);
@@ -83,6 +83,7 @@ internal static class Sidecar
             var clusters = context.Read(
                 new UpstreamClusters(listener.Upstream, registration.Identity, style.FetchTimeout)
                 {
+                    CertificateForm = style.CertificateForm,
                     Place = registration.Place,
                 }
             );

@@ -2,20 +2,23 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Core.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
 using Envoy.Service.Discovery.V3;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 
 namespace Praetor.XdsReplay;
 
 /// <summary>
-/// Asks as Envoy does: for clusters, for their load assignments before it acknowledges them, for listeners once all
-/// those have come, and for the routes of listeners.
+/// Asks as Envoy does: for clusters, for their load assignments and secrets before it acknowledges them, for
+/// listeners once all those have come, and for the routes and secrets of listeners.
 /// </summary>
 public sealed class EnvoyClient(XdsCall call, Node node)
 {
-    // For each cluster and listener, the names of its load assignment or routes.
-    private readonly Dictionary<(ResourceType Child, string Parent), string[]> _children = [];
+    // For each cluster and listener, the names of its load assignment, routes and secrets.
+    private readonly Dictionary<(ResourceType Child, string ParentType, string Parent), string[]> _children = [];
     private readonly HashSet<string> _missing = [];
+    private bool _hasClusters;
     private bool _wantsListeners;
 
     public Task BeginAsync() => call.SendAsync(new() { TypeUrl = ResourceType.Cluster.Url(), Node = node });
@@ -30,6 +33,14 @@ public sealed class EnvoyClient(XdsCall call, Node node)
     public async Task RespondAsync(DeltaDiscoveryResponse response, bool rejects = false)
     {
         var reply = new DeltaDiscoveryRequest { TypeUrl = response.TypeUrl, ResponseNonce = response.Nonce };
+        var type = ResourceTypes.Find(response.TypeUrl);
+
+        // The secrets of a rejected response are needed to compare it with the recording.
+        if (type is ResourceType.Cluster or ResourceType.Listener)
+        {
+            await FollowAsync(response, ResourceType.Secret, ListSecrets);
+        }
+
         if (rejects)
         {
             reply.ErrorDetail = new() { Code = 13, Message = "rejected by the replay" };
@@ -37,9 +48,10 @@ public sealed class EnvoyClient(XdsCall call, Node node)
             return;
         }
 
-        switch (ResourceTypes.Find(response.TypeUrl))
+        switch (type)
         {
             case ResourceType.Cluster:
+                _hasClusters = true;
                 await FollowAsync(
                     response,
                     ResourceType.Assignment,
@@ -53,13 +65,13 @@ public sealed class EnvoyClient(XdsCall call, Node node)
                     static it => ListRoutes(it.Resource_.Unpack<Listener>())
                 );
                 break;
-            case ResourceType.Assignment:
-                _missing.ExceptWith(response.Resources.Select(static it => it.Name));
+            case ResourceType.Assignment or ResourceType.Secret:
+                _missing.ExceptWith(response.Resources.Select(static it => it.Name).Concat(response.RemovedResources));
                 break;
         }
 
         await call.SendAsync(reply);
-        if (!_wantsListeners && _missing.Count == 0)
+        if (_hasClusters && !_wantsListeners && _missing.Count == 0)
         {
             _wantsListeners = true;
             await call.SendAsync(new() { TypeUrl = ResourceType.Listener.Url() });
@@ -73,12 +85,12 @@ public sealed class EnvoyClient(XdsCall call, Node node)
     )
     {
         var before = Wanted(child);
-        response.Resources.ToList().ForEach(it => _children[(child, it.Name)] = childrenOf(it));
-        response.RemovedResources.ToList().ForEach(name => _children.Remove((child, name)));
+        response.Resources.ToList().ForEach(it => _children[(child, response.TypeUrl, it.Name)] = childrenOf(it));
+        response.RemovedResources.ToList().ForEach(name => _children.Remove((child, response.TypeUrl, name)));
         var after = Wanted(child);
         if (!before.SetEquals(after))
         {
-            _missing.UnionWith(child == ResourceType.Assignment ? after.Except(before) : []);
+            _missing.UnionWith(child != ResourceType.Route ? after.Except(before) : []);
             _missing.ExceptWith(before.Except(after));
             await call.SendAsync(
                 new()
@@ -91,11 +103,24 @@ public sealed class EnvoyClient(XdsCall call, Node node)
         }
     }
 
-    private HashSet<string> Wanted(ResourceType child) =>
+    internal HashSet<string> Wanted(ResourceType child) =>
         [.. _children.Where(it => it.Key.Child == child).SelectMany(static it => it.Value)];
 
     private static string[] ListAssignments(Cluster cluster) =>
         cluster.Type == Cluster.Types.DiscoveryType.Eds ? [cluster.Name] : [];
+
+    private static string[] ListSecrets(Resource resource)
+    {
+        if (resource.Resource_.TryUnpack<Listener>(out var listener))
+        {
+            return [.. ListenerStyle.ListChains(listener).SelectMany(TlsContexts.ListSecrets)];
+        }
+
+        var socket = resource.Resource_.Unpack<Cluster>().TransportSocket;
+        return socket?.TypedConfig?.TryUnpack<UpstreamTlsContext>(out var tls) == true
+            ? [.. TlsContexts.ListSecrets(tls.CommonTlsContext)]
+            : [];
+    }
 
     private static string[] ListRoutes(Listener listener) =>
         [

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Envoy.Config.Core.V3;
 using Envoy.Service.Discovery.V3;
 using Google.Protobuf;
+using Praetor.Model.Proxies;
 using Praetor.Xds.Resources;
 
 namespace Praetor.XdsReplay;
@@ -10,7 +11,7 @@ namespace Praetor.XdsReplay;
 /// <summary>
 /// Plays one recorded scenario. After the setup and after each step it reads until the proxy has what it had in the
 /// recording, and has got again what was sent again there. How that is split into responses depends on timing, and is
-/// left to the protocol cases.
+/// left to the protocol cases. The recordings have inline certificates, so the secrets are put back in place first.
 /// </summary>
 internal sealed class Scenario(string name, JsonObject recording, Differences differences, AgentPool pool)
 {
@@ -65,6 +66,7 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         var envoy = new EnvoyClient(call, Node.Parser.ParseJson(recording["node"]!.ToJsonString()));
         await envoy.BeginAsync();
         await ExpectAsync(call, envoy, step: 0);
+        await ExpectInlineFormAsync(FindAgent(registration));
         foreach (var (at, step) in ListItems(recording["steps"]).Index())
         {
             await CallAsync(step["calls"]);
@@ -131,6 +133,50 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         }
     }
 
+    /// <summary>The built-in proxy must get the listeners and clusters that Envoy has, with the secrets in place.</summary>
+    private async Task ExpectInlineFormAsync(RunningAgent agent)
+    {
+        if (_sent.Count == 0)
+        {
+            return;
+        }
+
+        using var call = new XdsCall(XdsCall.ChannelTo(agent), recording["token"]?.ToString() ?? "");
+        var node = Node.Parser.ParseJson(recording["node"]!.ToJsonString());
+        node.UserAgentName = ProxyStatus.BuiltIn;
+        var builtIn = new EnvoyClient(call, node);
+        await builtIn.BeginAsync();
+        var lacking = _sent
+            .Keys.Where(static it => ResourceTypes.Find(it.Type) is ResourceType.Cluster or ResourceType.Listener)
+            .ToDictionary(static it => it, ReadSent);
+        var faults = new List<string>();
+        while (lacking.Count > 0)
+        {
+            var awaited =
+                $"the inline form lacks {string.Join(", ", lacking.Keys.Select(FormatPlace).Concat(faults).Take(8))}";
+            var response = await ReadAsync(call, awaited) ?? throw new ReplayException($"{call.End}: {awaited}");
+            foreach (var resource in response.Resources)
+            {
+                var (key, inline) = ((response.TypeUrl, resource.Name), Decode(resource));
+                if (lacking.TryGetValue(key, out var restored) && JsonNode.DeepEquals(restored, inline))
+                {
+                    lacking.Remove(key);
+                }
+                else if (restored is not null)
+                {
+                    faults.AddRange(differences.Between(name, FormatPlace(key), restored, inline));
+                }
+            }
+
+            await builtIn.RespondAsync(response);
+        }
+    }
+
+    private JsonNode? ReadSent((string Type, string Name) key) =>
+        new InlineForm(secret => _sent.GetValueOrDefault((ResourceType.Secret.Url(), secret))).Restore(
+            _sent.GetValueOrDefault(key)
+        );
+
     /// <summary>
     /// Applies the recorded responses of a step, and returns what they have sent unchanged; the empty name stands for
     /// an empty response.
@@ -166,15 +212,14 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         [
             .. _recorded
                 .Keys.Union(_sent.Keys)
-                .Where(key => envoy.Wants(key.Type, key.Name))
+                .Where(key => key.Type != ResourceType.Secret.Url() && envoy.Wants(key.Type, key.Name))
                 .SelectMany(key =>
-                    differences.Between(
-                        name,
-                        FormatPlace(key),
-                        _recorded.GetValueOrDefault(key),
-                        _sent.GetValueOrDefault(key)
-                    )
+                    differences.Between(name, FormatPlace(key), _recorded.GetValueOrDefault(key), ReadSent(key))
                 ),
+            .. envoy
+                .Wanted(ResourceType.Secret)
+                .Where(secret => !_sent.ContainsKey((ResourceType.Secret.Url(), secret)))
+                .Select(static secret => $"Secret/{secret}: not sent"),
             .. again.Select(static key => $"{FormatPlace(key)} again").Where(place => !differences.Covers(name, place)),
         ];
 

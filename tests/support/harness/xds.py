@@ -28,12 +28,13 @@ from harness.waiting import wait_until
 # The field numbers of DeltaDiscoveryResponse.
 RESOURCES, TYPE_URL, NONCE, REMOVED = 2, 4, 5, 6
 TYPES = {
-    "clusters": "cluster.v3.Cluster",
-    "endpoints": "endpoint.v3.ClusterLoadAssignment",
-    "listeners": "listener.v3.Listener",
-    "routes": "route.v3.RouteConfiguration",
+    "clusters": "config.cluster.v3.Cluster",
+    "endpoints": "config.endpoint.v3.ClusterLoadAssignment",
+    "listeners": "config.listener.v3.Listener",
+    "routes": "config.route.v3.RouteConfiguration",
+    "secrets": "extensions.transport_sockets.tls.v3.Secret",
 }
-URLS = {kind: "type.googleapis.com/envoy.config." + name for kind, name in TYPES.items()}
+URLS = {kind: "type.googleapis.com/envoy." + name for kind, name in TYPES.items()}
 
 
 def find_values(value, key):
@@ -45,6 +46,13 @@ def find_values(value, key):
             else find_values(list(value.values()), key)
         )
     return [found for it in value for found in find_values(it, key)] if isinstance(value, list) else []
+
+
+def list_secret_names(resource):
+    """Returns the names of the secrets that a resource expects from the agent."""
+    certificates = [it for listed in find_values(resource, "tls_certificate_sds_secret_configs") for it in listed]
+    references = certificates + find_values(resource, "validation_context_sds_secret_config")
+    return [it["name"] for it in references if "ads" in it["sds_config"]]
 
 
 @functools.cache
@@ -102,7 +110,7 @@ def encode_stream_headers(token=""):
 
 
 class Envoy:
-    """Receives and acknowledges a proxy's resources. `clusters`, `endpoints`, `listeners` and `routes` have them by name.
+    """Receives and acknowledges a proxy's resources. `clusters`, `endpoints`, `listeners`, `routes` and `secrets` have them by name.
 
     With `tls`, which is an SSLContext, the client connects to the port 8503 instead of 8502.
     While `marker` is set, the client rejects each listener that contains that text, and applies the other listeners.
@@ -110,8 +118,8 @@ class Envoy:
 
     def __init__(self, agent, proxy, node="", token="", source="", program=("", ""), tls=None, marker=""):
         self.marker = marker
-        self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
-        self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
+        self.clusters, self.endpoints, self.listeners, self.routes, self.secrets = {}, {}, {}, {}, {}
+        self.received, self.wanted = [], {"endpoints": set(), "routes": set(), "secrets": set()}
         self.node = encode_node(proxy, node, program)
         self.connection = socket.create_connection((agent.address, 8503 if tls else 8502), source_address=(source, 0))
         if tls:
@@ -169,6 +177,8 @@ class Envoy:
             self.subscribe("endpoints", {name for name, it in self.clusters.items() if "eds_cluster_config" in it})
         if kind == "listeners":
             self.subscribe("routes", set(find_values(self.listeners, "route_config_name")))
+        if kind in ("clusters", "listeners"):
+            self.subscribe("secrets", set(list_secret_names([self.clusters, self.listeners])))
         error = "".join(f"{name}: cannot use {self.marker}\n" for name in rejected)
         self.send_request(kind, nonce=dict(response)[NONCE], error=error)
         if is_first:
@@ -190,6 +200,10 @@ class Envoy:
 
     def get_listener(self, prefix):
         return find_resource(self.listeners, prefix)
+
+    def find_secrets(self, resource):
+        """Returns the secrets that a listener or cluster names, as far as they have arrived."""
+        return [self.secrets[name] for name in list_secret_names(resource) if name in self.secrets]
 
     def list_filters(self, prefix):
         return [

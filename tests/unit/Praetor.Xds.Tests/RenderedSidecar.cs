@@ -4,6 +4,7 @@ using Envoy.Config.Endpoint.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
 using Google.Protobuf;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
@@ -12,6 +13,7 @@ using Praetor.Model.Json;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 using Xunit;
 
 namespace Praetor.Xds.Tests;
@@ -27,6 +29,8 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
     public const string Http = "'Config':{'protocol':'http'}";
 
     public Version? EnvoyVersion { get; init; }
+
+    public CertificateForm CertificateForm { get; init; }
 
     public Locality? Locality { get; init; }
 
@@ -48,6 +52,8 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
     public Listener ParseListener(string prefix) => Listener.Parser.ParseFrom(Find(ResourceType.Listener, prefix));
 
     public Cluster ParseCluster(string prefix) => Cluster.Parser.ParseFrom(Find(ResourceType.Cluster, prefix));
+
+    public Secret ParseSecret(string name) => Secret.Parser.ParseFrom(Find(ResourceType.Secret, name));
 
     public ClusterLoadAssignment ParseAssignment(string prefix) =>
         ClusterLoadAssignment.Parser.ParseFrom(Find(ResourceType.Assignment, prefix));
@@ -85,7 +91,10 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
             {
                 Locality = Locality,
             }
-        );
+        )
+        {
+            CertificateForm = CertificateForm,
+        };
 
     private NodeState ResolveState(NodeKey key) =>
         key switch

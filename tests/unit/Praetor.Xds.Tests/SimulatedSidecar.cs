@@ -1,29 +1,39 @@
 using System.Text;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Model.Catalog;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Tests;
 
 /// <summary>
 /// A sidecar of <c>web</c> with its xDS stream and a running agent, whose nodes remember their last states. The proxy
-/// subscribes to clusters and listeners, and rejects each listener that contains <see cref="Marker"/>.
+/// subscribes to clusters, listeners and their secrets, and rejects each listener that contains <see cref="Marker"/>.
 /// </summary>
 internal sealed class SimulatedSidecar
 {
     public const string Marker = "marked";
 
     private readonly RememberingAgent _agent = new();
+    private readonly HashSet<string> _wantedSecrets = [];
+
+    // The bytes of each secret that the proxy has tried last. Like Envoy, it acknowledges the same bytes without applying them.
+    private readonly Dictionary<string, string> _triedSecrets = [];
     private ProxyRegistration? _registration;
 
-    public SimulatedSidecar()
-    {
-        Session.Receive(new DeltaRequest { TypeUrl = ResourceType.Cluster.Url() });
-        Session.Receive(new DeltaRequest { TypeUrl = ResourceType.Listener.Url() });
-    }
+    public SimulatedSidecar() => Reconnect();
 
-    public DeltaSession Session { get; } = new();
+    public DeltaSession Session { get; private set; } = new();
+
+    /// <summary>The type and the sorted names of each response that had resources.</summary>
+    public List<string> Responses { get; } = [];
+
+    /// <summary>The names of the secrets that the proxy rejects. It applies no secret of a response that it rejects.</summary>
+    public HashSet<string> BadSecrets { get; } = [];
 
     /// <summary>The resources that the proxy has accepted.</summary>
     public Dictionary<(ResourceType Type, string Name), VersionedResource> Held { get; } = [];
@@ -46,6 +56,29 @@ internal sealed class SimulatedSidecar
             Held.Where(it => it.Key.Name.StartsWith("public_listener", StringComparison.Ordinal))
                 .Select(it => ToText(it.Value))
         );
+
+    /// <summary>Returns the bytes of a secret that the proxy has, as text.</summary>
+    public string ReadSecret(string name) => ToText(Held[(ResourceType.Secret, name)]);
+
+    /// <summary>Opens a new stream, as after a restart of the agent, and reports the resources that the proxy has.</summary>
+    public void Reconnect()
+    {
+        Session = new();
+        foreach (var type in (ResourceType[])[ResourceType.Cluster, ResourceType.Secret, ResourceType.Listener])
+        {
+            Session.Receive(
+                new DeltaRequest
+                {
+                    TypeUrl = type.Url(),
+                    Subscribe = { _wantedSecrets.Where(_ => type == ResourceType.Secret) },
+                    InitialVersions =
+                    {
+                        Held.Where(it => it.Key.Type == type).ToDictionary(it => it.Key.Name, it => it.Value.Version),
+                    },
+                }
+            );
+        }
+    }
 
     /// <summary>Renders the proxy's resources, and exchanges messages until no response is due.</summary>
     /// <param name="fields">Further fields of the registration's <c>Proxy</c>.</param>
@@ -87,6 +120,21 @@ internal sealed class SimulatedSidecar
 
     private static string ToText(VersionedResource resource) => Encoding.Latin1.GetString(resource.Resource.Value.Span);
 
+    private static IEnumerable<string> ListSecrets(ResourceType type, VersionedResource resource) =>
+        type switch
+        {
+            ResourceType.Listener => Listener
+                .Parser.ParseFrom(resource.Resource.Value)
+                .FilterChains.SelectMany(TlsContexts.ListSecrets),
+            ResourceType.Cluster => TlsContexts.ListSecrets(
+                Cluster
+                    .Parser.ParseFrom(resource.Resource.Value)
+                    .TransportSocket?.TypedConfig.Unpack<UpstreamTlsContext>()
+                    .CommonTlsContext
+            ),
+            _ => [],
+        };
+
     private void Reply(DeltaResponse response)
     {
         var type = ResourceTypes.Find(response.TypeUrl)!.Value;
@@ -95,9 +143,30 @@ internal sealed class SimulatedSidecar
                 type == ResourceType.Listener && (RejectsAll || ToText(it).Contains(Marker, StringComparison.Ordinal))
             )
             .ToList();
+        var applied = response.Resources.Except(rejected).ToList();
+        if (type == ResourceType.Secret)
+        {
+            applied.RemoveAll(it => _triedSecrets.GetValueOrDefault(it.Name) == ToText(it));
+            rejected = applied.FindAll(it => BadSecrets.Contains(it.Name));
+            applied = rejected.Count > 0 ? [] : applied;
+            applied.Concat(rejected).ToList().ForEach(it => _triedSecrets[it.Name] = ToText(it));
+        }
+
+        if (response.Resources.Count > 0)
+        {
+            Responses.Add(
+                $"{type} {string.Join(' ', response.Resources.Select(it => it.Name).Order(StringComparer.Ordinal))}"
+            );
+        }
+
         Removed.AddRange(response.Removed);
         response.Removed.ToList().ForEach(name => Held.Remove((type, name)));
-        response.Resources.Except(rejected).ToList().ForEach(it => Held[(type, it.Name)] = it);
+        applied.ForEach(it => Held[(type, it.Name)] = it);
+        if (applied.SelectMany(it => ListSecrets(type, it)).Where(_wantedSecrets.Add).ToList() is [_, ..] names)
+        {
+            Session.Receive(new DeltaRequest { TypeUrl = ResourceType.Secret.Url(), Subscribe = { names } });
+        }
+
         if (type == ResourceType.Cluster && IsWarming)
         {
             return;

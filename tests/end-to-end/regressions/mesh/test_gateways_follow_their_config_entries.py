@@ -91,7 +91,7 @@ def test_gateways_follow_their_config_entries():
     )
 
     def read_certificate_names():
-        chain = find_values(edge.get_listener("http:"), "certificate_chain")
+        chain = find_values(edge.find_secrets(edge.get_listener("http:")), "certificate_chain")
         return (
             run_openssl(
                 "x509", "-noout", "-ext", "subjectAltName", "-in", write_file("shown", chain[0]["inline_string"])

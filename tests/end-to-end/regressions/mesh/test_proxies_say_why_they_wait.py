@@ -86,9 +86,7 @@ def test_proxies_say_why_they_wait():
 
     server.manage("PUT", "/v1/connect/ca/configuration", {"Provider": "consul", "Config": {}})
     nonce, clusters = read_response()
-    assert b"BEGIN CERTIFICATE" in clusters and b"db.default.dc1" in clusters, (
-        "the proxy gets its clusters once it has a leaf"
-    )
+    assert b"leaf:web" in clusters and b"db.default.dc1" in clusters, "the proxy gets its clusters once it has a leaf"
     wait_for_cause("an upstream without instances", "updating", "db.*there is none in the mesh")
 
     send(encode_field(6, nonce), encode_field(7, b"\x08\x0d" + encode_field(2, "unknown filter")))

@@ -162,7 +162,7 @@ def test_sidecars_follow_their_config_entries():
     root = next(it["RootCert"] for it in agent.get("/v1/connect/ca/roots").json["Roots"] if it["Active"])
     web.wait_until(
         lambda: all(
-            root in find_values(it, "trusted_ca")[0]["inline_string"]
+            any(root in roots["inline_string"] for roots in find_values(web.find_secrets(it), "trusted_ca"))
             for it in (web.get_listener("public_listener"), web.get_cluster("db."))
         ),
         "#10213: listeners and clusters get a new root",

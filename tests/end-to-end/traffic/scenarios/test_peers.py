@@ -75,8 +75,8 @@ def test_peering_denies(mesh):
     web = call_exported_api(west, east, far.wan)
     shop = call_exported_api(west, east, far.wan, "shop")
     mesh.wait_for_outcome(web, "api", seconds=60)
-    assert api.backend.requests[-1].headers.get("x-forwarded-client-cert") is None, (
-        "a gRPC application gets no x-forwarded-client-cert"
+    assert f"URI={west.build_spiffe_id('web')}," in api.backend.requests[-1].headers.get("x-forwarded-client-cert"), (
+        "a gRPC application gets the identity of the peer's client"
     )
     mesh.wait_for_outcome(shop, 403)
     passed = {"sni": f"api.default.east.internal.{east.domain}"}

@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
-using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
@@ -28,6 +27,21 @@ public sealed class DeltaSessionTests
         var clusters = Expect(ResourceType.Cluster, "db");
         Assert.Null(_session.Next());
         QueryResult(clusters);
+        Expect(ResourceType.Listener, "in");
+    }
+
+    [Fact]
+    public void Listeners_and_removals_wait_until_secrets_are_acknowledged()
+    {
+        Settle(BuildSet("db"));
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Secret.Url(), Subscribe = { "roots" } });
+        var secrets = Expect(ResourceType.Secret);
+
+        _session.Offer(BuildSet("cache"), isPartial: false);
+        QueryResult(Expect(ResourceType.Cluster, "cache"));
+
+        Assert.Null(_session.Next());
+        QueryResult(secrets);
         Expect(ResourceType.Listener, "in");
     }
 
@@ -225,15 +239,15 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void A_secret_is_sent_when_a_listener_has_asked_for_it()
+    public void Secret_is_sent_as_soon_as_it_is_subscribed_although_clusters_are_unacknowledged()
     {
-        var resources = BuildSet("db");
-        resources.Add(new Secret { Name = "files" });
-        Settle(resources);
+        _session.Offer(new RenderedSidecar("'Mode':''").Resources, isPartial: false);
+        Assert.Equal(ResourceType.Cluster.Url(), _session.Next()?.TypeUrl);
+        Assert.Null(_session.Next());
 
-        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Secret.Url(), Subscribe = { "files" } });
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Secret.Url(), Subscribe = { "roots" } });
 
-        Expect(ResourceType.Secret, "files");
+        Expect(ResourceType.Secret, "roots");
     }
 
     /// <summary>

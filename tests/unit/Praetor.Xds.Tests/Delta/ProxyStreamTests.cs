@@ -165,7 +165,10 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         {
             var isFirst = request is not QueryOptions { MinQueryIndex: > 0 };
             await Task.Delay(TimeSpan.FromMinutes(isFirst ? 0 : 1), World, cancellationToken);
-            if (new IndexedCARoots { TrustDomain = "a.consul", Roots = [new() { RootCert = "root" }] } is TReply roots)
+            if (
+                new IndexedCARoots { TrustDomain = "a.consul", Roots = [new() { RootCert = TestRoots.Get("root") }] }
+                is TReply roots
+            )
             {
                 RootsReleased = cancellationToken;
                 return roots;

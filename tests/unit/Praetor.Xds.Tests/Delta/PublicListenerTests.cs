@@ -66,6 +66,7 @@ public sealed class PublicListenerTests
             var fresh = new SimulatedSidecar();
             fresh.Update(accepted, Serve(step));
             Assert.Equal(fresh.PublicListener, _proxy.PublicListener);
+            Assert.Contains($"certificate {step}", _proxy.ReadSecret("leaf:web"), StringComparison.Ordinal);
             Assert.StartsWith(
                 "invalid: public_listener",
                 Assert.Single(_proxy.Session.Rejections).Reason,
@@ -76,6 +77,46 @@ public sealed class PublicListenerTests
 
         _proxy.Update(accepted, Serve("three"));
         Assert.Empty(_proxy.Session.Rejections);
+    }
+
+    [Theory]
+    [InlineData("{'Name':'builtin/lua','Arguments':{'Listener':'inbound','Script':'accepted'}}")]
+    [InlineData(
+        "{'Name':'builtin/ext-authz','Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'a'}}}}}}"
+    )]
+    [InlineData(
+        "{'Name':'builtin/ext-authz','Required':true,'Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'none'}}}}}}"
+    )]
+    [InlineData(
+        "{'Name':'builtin/ext-authz','Arguments':{'ListenerType':'outbound','Config':{'GrpcService':{'Target':{'URI':'127.0.0.1:7'}}}}},"
+            + "{'Name':'builtin/ext-authz','Arguments':{'Config':{'GrpcService':{'Target':{'URI':'127.0.0.1:8'}}}}}"
+    )]
+    public void Fallback_has_the_accepted_extensions_with_their_clusters(string extensions)
+    {
+        var accepted = $"{Http},{FormatUpstream("a")},'EnvoyExtensions':[{extensions}]";
+        _proxy.Update(accepted, Serve("one"));
+
+        foreach (var step in (string[])["two", "three"])
+        {
+            _proxy.Update($"{Http},{MarkedLog}", Serve(step));
+
+            var fresh = new SimulatedSidecar();
+            fresh.Update(accepted, Serve(step));
+            Assert.Equal(fresh.PublicListener, _proxy.PublicListener);
+        }
+    }
+
+    /// <summary>Bug: the stream closed, and Envoy kept its old intentions.</summary>
+    [Fact]
+    public void Required_extension_that_does_not_fit_holds_back_no_intention()
+    {
+        const string Extension =
+            "{'Name':'builtin/ext-authz','Required':true,'Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'none'}}}}}}";
+        _proxy.Update(Http, Serve("one"));
+
+        _proxy.Update($"{Http},'EnvoyExtensions':[{Extension}]", Serve("two"));
+
+        AssertCurrent("two");
     }
 
     [Fact]
@@ -244,9 +285,6 @@ public sealed class PublicListenerTests
         };
     }
 
-    private void AssertCurrent(string step)
-    {
+    private void AssertCurrent(string step) =>
         Assert.Contains($"svc/{step}", _proxy.PublicListener, StringComparison.Ordinal);
-        Assert.Contains($"certificate {step}", _proxy.PublicListener, StringComparison.Ordinal);
-    }
 }

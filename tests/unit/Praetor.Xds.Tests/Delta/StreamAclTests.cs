@@ -176,7 +176,7 @@ public sealed class StreamAclTests
                 new AclTokenReply { Token = request is AclTokenReadRequest { TokenID: Secret } ? token : null },
                 new AclPolicyBatchReply { Policies = [new() { ID = "policy", Rules = rules }] },
                 new IndexedNodeServiceList { NodeServices = new() { Services = [proxy] } },
-                new IndexedCARoots { TrustDomain = "a.consul", Roots = [new() { RootCert = "root" }] },
+                new IndexedCARoots { TrustDomain = "a.consul", Roots = [new() { RootCert = TestRoots.Get("root") }] },
                 new ConfigEntryResponse(),
             ];
             return replies.OfType<TReply>().FirstOrDefault() is { } reply

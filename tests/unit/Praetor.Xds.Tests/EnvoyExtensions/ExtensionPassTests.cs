@@ -52,13 +52,29 @@ public sealed class ExtensionPassTests
     }
 
     [Fact]
-    public void Required_ext_authz_with_HttpService_is_rejected_for_a_TCP_service()
+    public void Required_ext_authz_with_HttpService_denies_the_connections_of_a_TCP_service()
     {
         var proxy = new RenderedSidecar(
             "'EnvoyExtensions':[{'Name':'builtin/ext-authz','Required':true,'Arguments':{'Config':{'HttpService':{'Target':{'Service':{'Name':'a'}}}}}}]"
         );
 
-        Assert.Contains("only a GrpcService", proxy.Resources.Rejection, StringComparison.Ordinal);
+        Assert.Contains("only a GrpcService", Assert.Single(proxy.State.Notes), StringComparison.Ordinal);
+        var denial = proxy.ParseListener(Public).FilterChains[0].Filters[^2].TypedConfig;
+        Assert.Equal(new(), denial.Unpack<Envoy.Extensions.Filters.Network.Rbac.V3.RBAC>().Rules);
+        Assert.Equal("rbac rbac tcp_proxy", proxy.FormatFilters(Public));
+    }
+
+    [Fact]
+    public void Required_outbound_extension_that_does_not_fit_denies_only_outbound_traffic()
+    {
+        var proxy = With(
+            "{'Name':'builtin/ext-authz','Required':true,'Arguments':{'ListenerType':'outbound','Config':{'GrpcService':{'Target':{'Service':{'Name':'none'}}}}}}"
+        );
+
+        Assert.Equal(
+            ["rbac router", "rbac tcp_proxy", Plain],
+            [proxy.FormatFilters("a:"), proxy.FormatFilters("b:"), proxy.FormatFilters(Public)]
+        );
     }
 
     [Fact]
@@ -71,7 +87,8 @@ public sealed class ExtensionPassTests
 
         Assert.Equal(Plain, optional.FormatFilters(Public));
         Assert.Contains("AWS Lambda", Assert.Single(optional.State.Notes), StringComparison.Ordinal);
-        Assert.Contains("AWS Lambda", required.Resources.Rejection, StringComparison.Ordinal);
+        Assert.Contains("AWS Lambda", Assert.Single(required.State.Notes), StringComparison.Ordinal);
+        Assert.EndsWith("rbac router", required.FormatFilters(Public), StringComparison.Ordinal);
     }
 
     /// <summary>Bug: the extension called the first cluster by name, even a subset without traffic.</summary>

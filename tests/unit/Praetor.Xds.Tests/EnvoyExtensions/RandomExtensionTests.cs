@@ -55,12 +55,9 @@ public sealed class RandomExtensionTests
             var extended = Render(service);
 
             Assert.True(extended.IsSameAs(Render(service)), $"seed {seed}");
-            if (extended.Rejection is null)
-            {
-                var plain = Render(service with { Proxy = service.Proxy with { EnvoyExtensions = null } });
-                Assert.Equal(CollectProtection(plain), CollectProtection(extended));
-                changed += extended.IsSameAs(plain) ? 0 : 1;
-            }
+            var plain = Render(service with { Proxy = service.Proxy with { EnvoyExtensions = null } });
+            Assert.Equal(CollectProtection(plain), CollectProtection(extended));
+            changed += extended.IsSameAs(plain) ? 0 : 1;
         }
 
         Assert.True(TestSeeds.IsShifted || changed > 50, $"Only {changed} proxies were changed.");

@@ -237,7 +237,7 @@ public sealed class ApiProxyTests
             it =>
                 Assert.Equal(TlsParameters.Types.TlsProtocol.Tlsv13, UnpackTls(it).TlsParams.TlsMinimumProtocolVersion)
         );
-        var secret = Assert.Single(gateway.Secrets);
+        var secret = Assert.Single(gateway.Secrets, it => it.TlsCertificate?.PrivateKey.HasFilename == true);
         Assert.Equal(secret.Name, Assert.Single(UnpackTls(chains[2]).TlsCertificateSdsSecretConfigs).Name);
         Assert.Equal(
             ("/c", "/k"),

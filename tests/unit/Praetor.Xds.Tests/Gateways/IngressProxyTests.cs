@@ -24,11 +24,12 @@ public sealed class IngressProxyTests
     [Fact]
     public void Leaf_certificate_includes_the_ingress_DNS_wildcards_and_all_configured_hosts()
     {
-        var chain = new RenderedGateway(Kind, new([AllHttp, Ingress])).Listeners[1].FilterChains[0];
+        var gateway = new RenderedGateway(Kind, new([AllHttp, Ingress]));
+        var chain = gateway.Listeners[1].FilterChains[0];
 
         Assert.Equal(
             "gw *.ingress.consul *.ingress.dc1.consul x.org X.org y.org\n",
-            UnpackTls(chain).TlsCertificates[0].CertificateChain.InlineString
+            gateway.FindCertificate(chain).CertificateChain.InlineString
         );
     }
 
@@ -96,11 +97,12 @@ public sealed class IngressProxyTests
             "{'Name':'gw','TLS':{'Enabled':true},'Listeners':[{'Port':80,'Protocol':'http','Services':[{'Name':'a','Hosts':['server.x.org','x.org']}]}]}"
         );
 
-        var chain = new RenderedGateway(Kind, new([AllHttp, entry])).Listeners[0].FilterChains[0];
+        var gateway = new RenderedGateway(Kind, new([AllHttp, entry]));
+        var chain = gateway.Listeners[0].FilterChains[0];
 
         Assert.Equal(
             "gw *.ingress.consul *.ingress.dc1.consul x.org\n",
-            UnpackTls(chain).TlsCertificates[0].CertificateChain.InlineString
+            gateway.FindCertificate(chain).CertificateChain.InlineString
         );
     }
 

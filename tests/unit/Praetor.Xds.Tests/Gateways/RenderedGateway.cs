@@ -70,6 +70,10 @@ internal sealed class RenderedGateway(NodeState state)
     public static CommonTlsContext UnpackTls(FilterChain chain) =>
         chain.TransportSocket.TypedConfig.Unpack<DownstreamTlsContext>().CommonTlsContext;
 
+    /// <summary>Returns the secret with the only certificate that a filter chain presents.</summary>
+    public TlsCertificate FindCertificate(FilterChain chain) =>
+        Secrets.Single(it => it.Name == UnpackTls(chain).TlsCertificateSdsSecretConfigs.Single().Name).TlsCertificate;
+
     private List<T> All<T>(ResourceType type)
         where T : IMessage<T>, new()
     {

@@ -19,8 +19,8 @@ public sealed class UntrustedPeerTests
     private const string EastName = "db.default.default.us.external.east.consul";
     private const string EastId = "spiffe://east.consul/ns/default/dc/dc1/svc/db";
 
-    private static readonly PeerBundle East = new("east", "east.consul", "", ["east\n"]);
-    private static readonly PeerBundle West = new("west", "west.consul", "", ["west\n"]);
+    private static readonly PeerBundle East = new("east", "east.consul", "", [TestRoots.Get("east")]);
+    private static readonly PeerBundle West = new("west", "west.consul", "", [TestRoots.Get("west")]);
 
     private static readonly ConfigEntry Redirect = RenderedGateway.Entry<ServiceResolver>(
         ConfigEntryKinds.ServiceResolver,
@@ -28,21 +28,28 @@ public sealed class UntrustedPeerTests
     );
 
     [Theory]
-    [InlineData("west.consul", "west\n", "east.consul=east west.consul=west")]
-    [InlineData("td.consul", "west\n", "east.consul=east")]
-    [InlineData("tdxconsul", "west\n", "east.consul=east")]
-    [InlineData("td", "west\n", "east.consul=east")]
-    [InlineData("east-consul", "west\n", "east.consul=east")]
-    [InlineData(".........", "west\n", "east.consul=east")]
-    [InlineData(".*", "west\n", "east.consul=east")]
-    [InlineData("east.consul", "west\n", "")]
-    [InlineData("east.consul", "east\n", "east.consul=east")]
+    [InlineData("west.consul", "west", "east.consul=east west.consul=west")]
+    [InlineData("td.consul", "west", "east.consul=east")]
+    [InlineData("tdxconsul", "west", "east.consul=east")]
+    [InlineData("td", "west", "east.consul=east")]
+    [InlineData("east-consul", "west", "east.consul=east")]
+    [InlineData(".........", "west", "east.consul=east")]
+    [InlineData(".*", "west", "east.consul=east")]
+    [InlineData("east.consul", "west", "")]
+    [InlineData("east.consul", "east", "east.consul=east")]
     public void Peer_is_trusted_only_for_its_own_trust_domain(string domain, string root, string trusted)
     {
-        PeerBundle[] bundles = [East, new("west", domain, "", [.. new[] { "west\n", root }.Distinct()])];
+        PeerBundle[] bundles =
+        [
+            East,
+            new("west", domain, "", [.. new[] { "west", root }.Distinct().Select(TestRoots.Get)]),
+        ];
         var sidecar = new RenderedSidecar("'Mode':''") { Peers = it => it is CallerBundlesQuery ? bundles : null };
 
-        Assert.Equal(trusted, PeersTrustedBy(sidecar.ParseListener("public_listener").FilterChains[0]));
+        Assert.Equal(
+            trusted,
+            PeersTrustedBy(sidecar.ParseListener("public_listener").FilterChains[0], sidecar.ParseSecret)
+        );
     }
 
     [Fact]
@@ -61,7 +68,10 @@ public sealed class UntrustedPeerTests
 
         Assert.Equal(
             ["east.consul=east", "east.consul=east west.consul=west"],
-            gateway.Listeners[0].FilterChains.Take(2).Select(PeersTrustedBy)
+            gateway
+                .Listeners[0]
+                .FilterChains.Take(2)
+                .Select(chain => PeersTrustedBy(chain, name => gateway.Secrets.Single(it => it.Name == name)))
         );
     }
 
@@ -165,7 +175,9 @@ public sealed class UntrustedPeerTests
         Assert.Equal("", tls.Sni);
         Assert.Equal(
             "spiffe://east.consul",
-            Assert.Single(tls.CommonTlsContext.ValidationContext.MatchSubjectAltNames).Exact
+            Assert
+                .Single(tls.CommonTlsContext.CombinedValidationContext.DefaultValidationContext.MatchSubjectAltNames)
+                .Exact
         );
         Assert.DoesNotContain(MeshGateway(peers).Clusters, it => it.Name == Local);
     }
@@ -174,11 +186,15 @@ public sealed class UntrustedPeerTests
     public void Gateway_of_a_peer_is_reached_by_its_host_name()
     {
         var peers = Importing("gateway.east.test", new(EastName, [EastId], ""));
-        var atSidecar = new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ParseCluster("db.default.east");
+        var sidecar = new RenderedSidecar("'Mode':''", Redirect) { Peers = peers };
+        var atSidecar = sidecar.ParseCluster("db.default.east");
+        var roots = UnpackTls(
+            atSidecar
+        ).CommonTlsContext.CombinedValidationContext.ValidationContextSdsSecretConfig.Name;
 
         Assert.Equal(
-            (EastName, "east\n"),
-            (UnpackTls(atSidecar).Sni, UnpackTls(atSidecar).CommonTlsContext.ValidationContext.TrustedCa.InlineString)
+            (EastName, East.Pem),
+            (UnpackTls(atSidecar).Sni, sidecar.ParseSecret(roots).ValidationContext.TrustedCa.InlineString)
         );
         Assert.All(
             [atSidecar, MeshGateway(peers).Clusters.Single(it => it.Name == EastName)],
@@ -250,13 +266,12 @@ public sealed class UntrustedPeerTests
     }
 
     /// <summary>The trust domains with their roots, but for the own domain with the own roots.</summary>
-    private static string PeersTrustedBy(FilterChain chain) =>
+    private static string PeersTrustedBy(FilterChain chain, Func<string, Secret> findSecret) =>
         string.Join(
             ' ',
-            RenderedGateway
-                .UnpackTls(chain)
+            findSecret(RenderedGateway.UnpackTls(chain).CombinedValidationContext.ValidationContextSdsSecretConfig.Name)
                 .ValidationContext.CustomValidatorConfig?.TypedConfig.Unpack<SPIFFECertValidatorConfig>()
-                .TrustDomains.Select(it => $"{it.Name}={it.TrustBundle.InlineString.Trim()}")
+                .TrustDomains.Select(it => $"{it.Name}={TestRoots.FindName(it.TrustBundle.InlineString)}")
                 .Where(it => it != "td.consul=roots")
                 ?? []
         );

@@ -121,6 +121,6 @@ public sealed class ClusterNameTests
     private static string ExpectedIdentity(Cluster cluster) =>
         cluster
             .TransportSocket.TypedConfig.Unpack<UpstreamTlsContext>()
-            .CommonTlsContext.ValidationContext.MatchSubjectAltNames.Single()
+            .CommonTlsContext.CombinedValidationContext.DefaultValidationContext.MatchSubjectAltNames.Single()
             .Exact;
 }

@@ -8,6 +8,7 @@ using Praetor.Model.Mesh;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
+using Praetor.Xds.Secrets;
 using Xunit;
 using static Praetor.Xds.Tests.RenderedSidecar;
 
@@ -28,6 +29,7 @@ public sealed class LargeProxyTests
 
     private readonly Dictionary<NodeKey, NodeState> _states = [];
     private readonly List<ConfigEntry> _entries = [];
+    private CertificateForm _form;
     private Func<NodeKey, NodeState, NodeState> _change = static (_, made) => made;
     private string[] _names = [.. Large, "good"];
 
@@ -138,6 +140,9 @@ public sealed class LargeProxyTests
             key is RootsQuery ? made with { Value = new TrustRoots("td.consul", new string('r', 30_000)) } : made;
         FailOverToAll(Large[..20]);
 
+        // Inline root certificates make each cluster large.
+        _form = CertificateForm.Inline;
+
         var state = Render($"{Transparent[..^1]},'EnvoyExtensions':[{Extension}]}}");
 
         AssertInboundIsCurrent(state);
@@ -152,9 +157,14 @@ public sealed class LargeProxyTests
     private static void AssertInboundIsCurrent(NodeState state)
     {
         var listener = Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener]["public_listener:0.0.0.0:9"];
+        var leaf = Assert.IsType<ResourceSet>(state.Value)[ResourceType.Secret].GetValueOrDefault("leaf:web", listener);
         var text = Encoding.Latin1.GetString(listener.Message.Resource.Value.Span);
         Assert.Contains("newsource", text, StringComparison.Ordinal);
-        Assert.Contains("new certificate", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "new certificate",
+            Encoding.Latin1.GetString(leaf.Message.Resource.Value.Span),
+            StringComparison.Ordinal
+        );
 
         // The stream sends the listener, and removes nothing that the proxy has.
         Assert.True(state is { IsWaiting: false, IsPartial: true });
@@ -209,7 +219,11 @@ public sealed class LargeProxyTests
                 }
             ),
         };
-        return ResolveState(new ProxyResources(new(Json<NodeService>($"{{'ID':'p','Service':'p','Port':9,{proxy}}}"))));
+        return ResolveState(
+            new ProxyResources(
+                new(Json<NodeService>($"{{'ID':'p','Service':'p','Port':9,{proxy}}}")) { CertificateForm = _form }
+            )
+        );
 
         NodeState ResolveState(NodeKey key) =>
             _states.GetValueOrDefault(key)

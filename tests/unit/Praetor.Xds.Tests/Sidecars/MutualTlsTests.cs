@@ -18,7 +18,7 @@ public sealed class MutualTlsTests
     [InlineData("grpc", false)]
     public void Public_listener_requires_a_client_certificate_and_enforces_intentions(string protocol, bool hasPeer)
     {
-        PeerBundle[] bundles = hasPeer ? [new("east", "east.consul", "default", ["east root"])] : [];
+        PeerBundle[] bundles = hasPeer ? [new("east", "east.consul", "default", [TestRoots.Get("east root")])] : [];
         var sidecar = new RenderedSidecar($"'Config':{{'protocol':'{protocol}'}}")
         {
             Peers = key => key is CallerBundlesQuery ? bundles : null,
@@ -28,7 +28,7 @@ public sealed class MutualTlsTests
         var tls = chain.TransportSocket.TypedConfig.Unpack<DownstreamTlsContext>();
 
         Assert.True(tls.RequireClientCertificate);
-        Assert.Equal(hasPeer ? ["east root", "roots"] : ["roots"], ListRoots(tls.CommonTlsContext.ValidationContext));
+        Assert.Equal(hasPeer ? ["east root", "roots"] : ["roots"], ListRoots(sidecar, tls.CommonTlsContext));
 
         // The last filter forwards the traffic to the application.
         Assert.Contains("rbac", sidecar.FormatFilters("public_listener").Split(' ')[..^1]);
@@ -47,19 +47,22 @@ public sealed class MutualTlsTests
 
         var tls = sidecar.ParseCluster(name).TransportSocket.TypedConfig.Unpack<UpstreamTlsContext>();
 
-        var validation = tls.CommonTlsContext.ValidationContext;
-        Assert.Equal(["roots"], ListRoots(validation));
+        var validation = tls.CommonTlsContext.CombinedValidationContext.DefaultValidationContext;
+        Assert.Equal(["roots"], ListRoots(sidecar, tls.CommonTlsContext));
         Assert.Equal(
             $"spiffe://td.consul/ns/default/dc/dc1/svc/{service}",
             Assert.Single(validation.MatchSubjectAltNames).Exact
         );
     }
 
-    private static IEnumerable<string> ListRoots(CertificateValidationContext validation)
+    private static IEnumerable<string> ListRoots(RenderedSidecar sidecar, CommonTlsContext tls)
     {
+        var validation = sidecar
+            .ParseSecret(tls.CombinedValidationContext.ValidationContextSdsSecretConfig.Name)
+            .ValidationContext;
         var sources = validation.CustomValidatorConfig is { } custom
             ? custom.TypedConfig.Unpack<SPIFFECertValidatorConfig>().TrustDomains.Select(static it => it.TrustBundle)
             : [validation.TrustedCa];
-        return sources.Select(static it => it.InlineString.Trim());
+        return sources.Select(static it => TestRoots.FindName(it.InlineString));
     }
 }
