@@ -25,8 +25,8 @@ internal sealed record ProgramRun(string Output, string? Fault)
         try
         {
             using var child = ChildProcess.Start(new(command) { Output = ChildOutput.Separate });
-            var output = new StreamReader(child.Output).ReadToEndAsync(ended.Token);
-            var error = new StreamReader(child.Error).ReadToEndAsync(ended.Token);
+            var output = ChildText.Open(child.Output).ReadToEndAsync(ended.Token);
+            var error = ChildText.Open(child.Error).ReadToEndAsync(ended.Token);
             await child.CompleteAsync(output, error, child.RunAsync(Encoding.UTF8.GetBytes(input), ended.Token));
             var fault = $"{string.Join(' ', command)}: {child.Failure}: {(await error).Trim()}";
             return new ProgramRun(await output, child.Failure is null ? null : fault);

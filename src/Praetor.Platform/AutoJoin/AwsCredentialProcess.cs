@@ -16,8 +16,8 @@ internal static class AwsCredentialProcess
     {
         var command = ChildCommand.Create([line], usesShell: true, ChildCommand.PosixShell);
         using var child = ChildProcess.Start(command with { SharesInput = true, Output = ChildOutput.Separate });
-        var output = new StreamReader(child.Output).ReadToEndAsync(cancellationToken);
-        var error = new StreamReader(child.Error).ReadToEndAsync(cancellationToken);
+        var output = ChildText.Open(child.Output).ReadToEndAsync(cancellationToken);
+        var error = ChildText.Open(child.Error).ReadToEndAsync(cancellationToken);
         await child.CompleteAsync(output, error, child.RunAsync(input: default, cancellationToken));
         if (child.Failure is { } failure)
         {

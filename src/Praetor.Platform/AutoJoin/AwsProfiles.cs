@@ -1,5 +1,6 @@
 using Amazon.Runtime.CredentialManagement;
 using Praetor.Files;
+using Praetor.Foundation.Files;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -182,7 +183,12 @@ internal sealed class AwsProfiles : ICredentialProfileSource
     {
         try
         {
-            return File.ReadAllLines(HostPath.ResolveParents(file));
+            return HostFile.ReadAllText(file).Split('\n');
+        }
+        catch (UserInputException invalid)
+        {
+            // Skipping the file would continue the search with another identity.
+            throw new AutoJoinException(invalid.Message, invalid);
         }
         catch (Exception absent) when (absent is IOException or UnauthorizedAccessException)
         {

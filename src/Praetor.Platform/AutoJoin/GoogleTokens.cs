@@ -47,7 +47,7 @@ internal sealed class GoogleTokens(CloudApi api, AutoJoinSeams seams)
     {
         try
         {
-            using var document = JsonDocument.Parse(HostFile.ReadAllBytes(file));
+            using var document = JsonDocument.Parse(HostFile.ReadAllText(file));
             return document.RootElement.Clone();
         }
         catch (Exception failure) when (failure is JsonException or IOException or UnauthorizedAccessException)

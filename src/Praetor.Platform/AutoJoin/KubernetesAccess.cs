@@ -130,7 +130,7 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
     /// </summary>
     private static K8SConfiguration Load(string file)
     {
-        using var stream = new MemoryStream(HostFile.ReadAllBytes(file));
+        using var stream = new MemoryStream(Encoding.UTF8.GetBytes(HostFile.ReadAllText(file)));
         try
         {
             // An empty file gives null.

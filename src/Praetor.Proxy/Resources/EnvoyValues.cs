@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using Envoy.Config.Core.V3;
 using Envoy.Type.V3;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Files;
 using Praetor.Foundation.Network;
 using Praetor.Platform.Files;
 
@@ -52,9 +52,10 @@ internal static class EnvoyValues
         {
             return source?.SpecifierCase switch
             {
-                DataSource.SpecifierOneofCase.Filename => Encoding
-                    .UTF8.GetString(NonBlockingFile.ReadAll(source.Filename))
-                    .TrimStart('\uFEFF'),
+                DataSource.SpecifierOneofCase.Filename => UserInput.ToTextKeepingLineEnds(
+                    NonBlockingFile.ReadAll(source.Filename),
+                    source.Filename
+                ),
                 DataSource.SpecifierOneofCase.InlineBytes => source.InlineBytes.ToStringUtf8(),
                 DataSource.SpecifierOneofCase.EnvironmentVariable => Environment.GetEnvironmentVariable(
                     source.EnvironmentVariable

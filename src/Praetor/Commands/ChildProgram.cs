@@ -117,7 +117,7 @@ internal sealed class ChildProgram : IDisposable
     {
         try
         {
-            using var reader = new StreamReader(output);
+            using var reader = ChildText.Open(output);
             while (await reader.ReadLineAsync(CancellationToken.None) is { } line)
             {
                 _lines.Enqueue(line);

@@ -144,7 +144,7 @@ internal sealed partial class ProxyHandover(
             await shell.RunAsync(input: default, stopping);
         }
 
-        using var reader = new StreamReader(pipe);
+        using var reader = ChildText.Open(pipe);
         return await reader.ReadLineAsync(stopping);
     }
 
