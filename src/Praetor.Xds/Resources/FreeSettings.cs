@@ -72,6 +72,18 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
         };
     }
 
+    /// <summary>Adds a note for each of these settings that is set. They belong to later releases of Consul.</summary>
+    public void NoteUnsupported(params ReadOnlySpan<string> keys)
+    {
+        foreach (var key in keys)
+        {
+            if (Find(key) is not null)
+            {
+                context.Note($"the setting {key} is ignored: Praetor does not support it");
+            }
+        }
+    }
+
     /// <summary>Converts a number, or a string that holds an integer. Returns null for other values.</summary>
     public static decimal? ToNumber(object value) =>
         value switch

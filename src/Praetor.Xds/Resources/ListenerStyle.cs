@@ -39,8 +39,10 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// <inheritdoc cref="NodeKey.TextLength"/>
     public long TextLength => TracingJson.Length + new AccessLogSink(Logs).TextLength;
 
-    public static ListenerStyle FromProxy(ProxyRegistration proxy, FreeSettings settings) =>
-        new(
+    public static ListenerStyle FromProxy(ProxyRegistration proxy, FreeSettings settings)
+    {
+        settings.NoteUnsupported("envoy_suppress_envoy_headers", "envoy_server_header_name");
+        return new(
             proxy.Service.Proxy.AccessLogs,
             settings.Text("envoy_listener_tracing_json"),
             settings.Milliseconds("xds_fetch_timeout_ms") ?? default
@@ -51,6 +53,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
                 ? (uint)size
                 : null,
         };
+    }
 
     /// <summary>A listener without filters. Its name ends with its address.</summary>
     public Listener NewListener(RenderContext context, string name, Address address, TrafficDirection direction) =>

@@ -77,6 +77,14 @@ internal sealed record UpstreamTarget(string Name)
             isImport ? $"?peer={upstream.DestinationPeer}"
             : upstream.Datacenter.Length > 0 ? $"?dc={upstream.Datacenter}"
             : "";
+        var limits = settings.Map("limits");
+        var check = settings.Map("passive_health_check");
+        limits.NoteUnsupported("passive_health_check");
+        check.NoteUnsupported(
+            "consecutive_5xx",
+            "consecutive_gateway_failure",
+            "enforcing_consecutive_gateway_failure"
+        );
         return new UpstreamTarget($"{(isQuery ? "prepared_query:" : "")}{upstream.DestinationName}{place}")
         {
             Chain =
@@ -94,8 +102,8 @@ internal sealed record UpstreamTarget(string Name)
             Query = isQuery ? new PreparedInstancesQuery(upstream.DestinationName, datacenter) : null,
             Protocol = protocol,
             ConnectTimeout = timeout,
-            Limits = ReadLimits(settings.Map("limits")),
-            HealthCheck = ReadHealthCheck(settings.Map("passive_health_check")),
+            Limits = ReadLimits(limits),
+            HealthCheck = ReadHealthCheck(check),
             ClusterJson = settings.Text("envoy_cluster_json"),
             RenamedServices = context.RenamedServices,
         };

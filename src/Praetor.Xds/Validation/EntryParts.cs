@@ -26,8 +26,8 @@ namespace Praetor.Xds.Validation;
 internal sealed record EntryPart(string Field, Action Render);
 
 /// <summary>
-/// Pairs each part of one config entry with the method that renders that part for a proxy. Add no rule here. A rule belongs
-/// in that method, so that it also applies to stored config entries.
+/// Pairs each part of one config entry with the method that renders or reads that part for a proxy. Add no rule here. A rule
+/// belongs beside that method, so that it also applies to stored config entries.
 /// </summary>
 internal sealed class EntryParts(RenderContext context)
 {
@@ -45,7 +45,7 @@ internal sealed class EntryParts(RenderContext context)
                 entry.As<ServiceSplitter>().Splits,
                 static it => EnvoyRules.Checked(ChainRoutes.BuildSplits([new(AnyCluster, 100, it)]))
             ),
-            ConfigEntryKinds.ServiceResolver => One("LoadBalancer", entry.As<ServiceResolver>().LoadBalancer, Render),
+            ConfigEntryKinds.ServiceResolver => List(entry.As<ServiceResolver>()),
             ConfigEntryKinds.ServiceIntentions => List(entry.As<ServiceIntentions>()),
             ConfigEntryKinds.ServiceDefaults => List(entry.As<ServiceDefaults>()),
             ConfigEntryKinds.ProxyDefaults => List(entry.As<ProxyDefaults>()),
@@ -64,6 +64,15 @@ internal sealed class EntryParts(RenderContext context)
                 route.Destination,
                 static it => ChainRoutes.BuildRoute(ChainRoutes.MatchAll(), new() { Cluster = AnyCluster }, it)
             ),
+        ];
+
+    private static IEnumerable<EntryPart> List(ServiceResolver resolver) =>
+        [
+            .. One("LoadBalancer", resolver.LoadBalancer, Render),
+            .. resolver
+                .Subsets?.OrderBy(static it => it.Key, StringComparer.Ordinal)
+                .Select(static it => Rule($"Subsets[{it.Key}].Filter", () => SubsetFilter.Validate(it.Value.Filter)))
+                ?? [],
         ];
 
     private static void Render(LoadBalancer balancer) =>
@@ -108,6 +117,7 @@ internal sealed class EntryParts(RenderContext context)
 
     private IEnumerable<EntryPart> List(ServiceDefaults defaults) =>
         [
+            .. ListModes(defaults.Mode, defaults.MeshGateway),
             .. List(defaults.EnvoyExtensions),
             .. Each(
                 "RateLimits.InstanceLevel.Routes",
@@ -125,6 +135,7 @@ internal sealed class EntryParts(RenderContext context)
 
     private static IEnumerable<EntryPart> List(string path, UpstreamConfig upstream) =>
         [
+            Rule($"{path}.MeshGateway.Mode", () => ProxyModes.ValidateGateway(upstream.MeshGateway)),
             .. Json<Listener>($"{path}.EnvoyListenerJSON", upstream.EnvoyListenerJson),
             .. Json<Cluster>($"{path}.EnvoyClusterJSON", upstream.EnvoyClusterJson),
             .. List(path, upstream.PassiveHealthCheck),
@@ -138,6 +149,7 @@ internal sealed class EntryParts(RenderContext context)
         var settings = new FreeSettings(defaults.Config, context);
         return
         [
+            .. ListModes(defaults.Mode, defaults.MeshGateway),
             .. List(defaults.EnvoyExtensions),
             .. One(
                 "AccessLogs",
@@ -198,6 +210,25 @@ internal sealed class EntryParts(RenderContext context)
             new(path, () => ApiRule.BuildRoute(new() { Cluster = AnyCluster }, HttpRouteRule.Empty, owner)),
             .. One($"{path}.Filters.JWT", owner.Filters.Jwt, Render),
         ];
+
+    private static IEnumerable<EntryPart> ListModes(string mode, MeshGatewayConfig gateway) =>
+        [
+            Rule("Mode", () => ProxyModes.ValidateMode(mode)),
+            Rule("MeshGateway.Mode", () => ProxyModes.ValidateGateway(gateway)),
+        ];
+
+    /// <summary>Makes a part of a field that no method renders. <paramref name="validate"/> returns the cause, or null.</summary>
+    private static EntryPart Rule(string field, Func<string?> validate) =>
+        new(
+            field,
+            () =>
+            {
+                if (validate() is { } cause)
+                {
+                    throw new RenderException(cause);
+                }
+            }
+        );
 
     private static IEnumerable<EntryPart> Json<T>(string field, string json)
         where T : IMessage, new() => json.Length == 0 ? [] : [new(field, () => EnvoyJson.Parse<T>(json))];

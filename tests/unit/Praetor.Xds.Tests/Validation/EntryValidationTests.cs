@@ -48,6 +48,16 @@ public sealed class EntryValidationTests
         "'Sources':[{'Name':'b','Permissions':[{'Action':'deny','HTTP':{'PathRegex':'(?=a)'}}]}]",
         "Sources[0].Permissions[0]: "
     )]
+    [InlineData("service-resolver", "'Subsets':{'v1':{'Filter':'ServiceMeta.version == 1'}}", "Subsets[v1].Filter: ")]
+    [InlineData("service-resolver", "'Subsets':{'v1':{'Filter':'Service.Meta.version == 1'},'all':{}}", null)]
+    [InlineData("service-defaults", "'Mode':'Transparent'", "Mode: the proxy mode")]
+    [InlineData("service-defaults", "'Mode':'transparent','MeshGateway':{'Mode':'local'}", null)]
+    [InlineData(
+        "service-defaults",
+        "'UpstreamConfig':{'Overrides':[{'Name':'db','MeshGateway':{'Mode':'locl'}}]}",
+        "UpstreamConfig.Overrides[0].MeshGateway.Mode: "
+    )]
+    [InlineData("proxy-defaults", "'MeshGateway':{'Mode':'locl'}", "MeshGateway.Mode: the mesh gateway mode")]
     [InlineData("service-intentions", "'JWT':" + Claim, "JWT: ")]
     [InlineData("service-intentions", "'JWT':{'Providers':[{'Name':'p'}]}", null)]
     [InlineData("service-intentions", "'JWT':{}", null)]
