@@ -2685,7 +2685,9 @@ public sealed partial class HttpRouteService : ApiObject
     public string Name { get => field ?? ""; set; }
 
     /// <summary>
-    /// The service's share of the requests, relative to the other services of the rule. The default is <c>1</c>.
+    /// The service's share of the requests, relative to the other services of the rule. A service with the weight
+    /// <c>0</c> gets no requests if another service of the rule has a positive weight. The default is <c>0</c> if
+    /// another service has a positive weight, and otherwise <c>1</c>.
     /// </summary>
     public int? Weight { get; set; }
 

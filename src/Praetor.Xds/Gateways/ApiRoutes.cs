@@ -13,7 +13,7 @@ namespace Praetor.Xds.Gateways;
 
 /// <summary>
 /// Makes the route configuration of one port of an api gateway: a virtual host for each host name, with a route for
-/// each match of each rule.
+/// each match of each rule. The routes of the services' routers precede that route.
 /// </summary>
 /// <remarks>
 /// A rule that cannot be served returns status 500. If it were omitted, its requests would match a later rule, which
@@ -81,17 +81,9 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 $"rule {index} of the http-route {GoQuote.Quote(bound.Entry.Name)}"
             );
             var requirements = JwtPolicies.Resolve(bound, rule);
-            var served = context.Attempt(
-                $"{subject} responds with status 500",
-                () =>
-                {
-                    var budget = frontend.GetOrAddRouteBudget((rule.Services ?? []).Select(static it => it.Name));
-                    var made = ApiRule.BuildRoute(context, frontend, rule, subject, budget);
-                    budget.Charge(hosts * Math.Max(1, rule.Matches?.Count ?? 0) * made.CalculateSize());
-                    policies.Guard(made, requirements);
-                    return made;
-                }
-            );
+            var failure = $"{subject} responds with status 500";
+            var action = context.Attempt(failure, () => new ApiRule(context, frontend, rule, subject));
+            var served = action is null ? null : context.Attempt(failure, () => BuildServed(action));
             foreach (var match in rule.Matches is { Count: > 0 } matches ? matches : [AllRequests])
             {
                 var consequence =
@@ -102,13 +94,39 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
                 );
                 if (condition is not null || requirements.Count > 0)
                 {
-                    var route =
-                        condition is not null && served is not null
-                            ? BuildMatched(served, condition)
-                            : ChainRoutes.BuildFailure(condition ?? ChainRoutes.MatchAll());
-                    context.Budget.Charge(route.CalculateSize());
-                    routes.Add((match, route));
+                    var made =
+                        condition is not null && action is not null && served is not null
+                            ? context.Attempt(failure, () => BuildRouted(action, served, condition))
+                            : null;
+                    foreach (var route in made ?? [ChainRoutes.BuildFailure(condition ?? ChainRoutes.MatchAll())])
+                    {
+                        context.Budget.Charge(route.CalculateSize());
+                        routes.Add((match, route));
+                    }
                 }
+            }
+
+            Route BuildServed(ApiRule action)
+            {
+                var made = action.BuildRoute(action.Steps);
+                action.Budget.Charge(hosts * Math.Max(1, rule.Matches?.Count ?? 0) * made.CalculateSize());
+                policies.Guard(made, requirements);
+                return made;
+            }
+
+            List<Route> BuildRouted(ApiRule action, Route served, RouteMatch condition)
+            {
+                var routed = new ServiceRouters(context, action, subject).BuildRoutes(condition, hosts);
+                foreach (var route in routed)
+                {
+                    // The routes of a router require the same JWTs as the rule.
+                    route.TypedPerFilterConfig.Add(served.TypedPerFilterConfig);
+                    action.Budget.Charge(
+                        hosts * served.TypedPerFilterConfig.Values.Sum(static it => it.CalculateSize())
+                    );
+                }
+
+                return [.. routed, BuildMatched(served, condition)];
             }
         }
 
@@ -122,7 +140,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
     private static Route BuildMatched(Route served, RouteMatch condition)
     {
         var route = new Route(served) { Match = condition };
-        if (route.Route_.PrefixRewrite == "/" && condition.Prefix is [.., not '/'])
+        if (new NarrowedMatch(condition, route.Route_.PrefixRewrite).DoublesSlash)
         {
             route.Route_.PrefixRewrite = "";
             route.Route_.RegexRewrite = new()

@@ -2,6 +2,7 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Endpoint.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -21,7 +22,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     public GoDuration ConnectTimeout { get; init; }
 
     /// <summary>
-    /// Whether <c>envoy_dns_discovery_type</c> selects all addresses of a host name instead of only the first.
+    /// Whether <c>envoy_dns_discovery_type</c> selects all addresses of all host names, instead of one address.
     /// </summary>
     public bool IsStrictDns { get; init; }
 
@@ -33,6 +34,9 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
 
     /// <summary>The gateway's locality, which determines the nearest instances of an upstream.</summary>
     public Place Place { get; init; } = Place.Unknown;
+
+    /// <summary>The limits for each cluster of a mesh gateway; null for the proxy's defaults.</summary>
+    public UpstreamLimits? Limits { get; init; }
 
     public static Gateway Create(RenderContext context, ProxyRegistration proxy)
     {
@@ -54,22 +58,33 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     public Cluster Discovered(LoadAssignment instances, ResourceSet resources)
     {
         resources.Add(instances);
-        return Clusters.Discovered(instances.Cluster, ConnectTimeout, Style.FetchTimeout);
+        return Discovered(instances.Cluster);
     }
 
+    /// <summary>Creates an EDS cluster, whose load assignment the caller adds.</summary>
+    public Cluster Discovered(string name) => Limit(Clusters.Discovered(name, ConnectTimeout, Style.FetchTimeout));
+
     /// <summary>
-    /// Creates an EDS cluster. If an instance has a host name, which EDS does not support, it creates a DNS cluster for
-    /// one host instead.
+    /// Creates an EDS cluster. If an instance has a host name, which EDS does not support, it creates a DNS cluster
+    /// instead.
     /// </summary>
     public Cluster Reaching(RenderContext context, LoadAssignment instances, ResourceSet resources) =>
-        context.Read(new InstanceSurvey(instances))?.Named is { } endpoint
-            ? BuildEndpointCluster(instances.Cluster, endpoint)
+        context.Read(new InstanceSurvey(instances))?.AllNamed is { Count: > 0 } named
+            ? BuildNamedCluster(instances.Cluster, named)
             : Discovered(instances, resources);
+
+    /// <summary>A DNS cluster for at least one host name. Envoy allows several of them only with strict DNS.</summary>
+    public Cluster BuildNamedCluster(string name, IReadOnlyList<LbEndpoint> named)
+    {
+        var cluster = BuildEndpointCluster(name, named[0]);
+        cluster.LoadAssignment.Endpoints[0].LbEndpoints.Add(IsStrictDns ? named.Skip(1) : []);
+        return cluster;
+    }
 
     /// <summary>A cluster of one IP address or host name.</summary>
     public Cluster BuildEndpointCluster(string name, LbEndpoint endpoint)
     {
-        var cluster = Clusters.Static(name, endpoint.Endpoint.Address);
+        var cluster = Limit(Clusters.Static(name, endpoint.Endpoint.Address));
         cluster.LoadAssignment.Endpoints[0].LbEndpoints[0] = endpoint;
         cluster.ConnectTimeout = Clusters.ToTimeout(ConnectTimeout);
         cluster.OutlierDetection = new OutlierDetection();
@@ -77,4 +92,6 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
             ? cluster.Resolving(endpoint, IsStrictDns)
             : cluster;
     }
+
+    private Cluster Limit(Cluster cluster) => Limits is null ? cluster : cluster.Limited(Limits, check: null);
 }

@@ -1,15 +1,25 @@
 using Envoy.Config.Endpoint.V3;
 using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Gateways;
 
 /// <summary>The facts about the instances that a gateway needs to create their cluster.</summary>
 /// <param name="HasAny">Whether there is an instance, healthy or not.</param>
-/// <param name="Named">
-/// The first instance with a host name, preferring healthy instances. Null if there is none.
+/// <param name="AllNamed">
+/// The healthy instances with a host name. If none is healthy, the list has the first unhealthy one. It never has both
+/// kinds, because Envoy's panic mode would then use the unhealthy instances.
 /// </param>
-internal sealed record Survey(bool HasAny, LbEndpoint? Named);
+internal sealed record Survey(bool HasAny, IReadOnlyList<LbEndpoint> AllNamed)
+{
+    /// <summary>The instance for a cluster that takes only one host name. Null if there is none.</summary>
+    public LbEndpoint? Named => AllNamed is [var first, ..] ? first : null;
+
+    public bool Equals(Survey? other) => HasAny == other?.HasAny && AllNamed.SequenceEqual(other.AllNamed);
+
+    public override int GetHashCode() => HashCode.Combine(HasAny, AllNamed.Count);
+}
 
 /// <summary>
 /// Summarizes the instances of a cluster. Most instance changes leave the summary equal, so the cluster is not rendered
@@ -21,6 +31,9 @@ internal sealed record InstanceSurvey(LoadAssignment Assignment) : Derived<Surve
 
     public override bool IsCommon => Assignment.IsCommon;
 
+    public static bool HasHostName(Instance instance) =>
+        instance is { Host.Length: > 0, Port: >= 0 and <= ushort.MaxValue } && Basics.ParseIP(instance.Host) is null;
+
     protected override Survey? Render(RenderContext context)
     {
         if (context.Read(Assignment.Query)?.All is not { } all)
@@ -28,13 +41,15 @@ internal sealed record InstanceSurvey(LoadAssignment Assignment) : Derived<Surve
             return null;
         }
 
-        var named = all.Where(static it => it is { Host.Length: > 0, Port: >= 0 and <= ushort.MaxValue })
-            .Where(static it => Basics.ParseIP(it.Host) is null)
-            .OrderByDescending(Assignment.IsHealthy)
-            .FirstOrDefault();
+        var named = all.Where(HasHostName).ToList();
+        var chosen = named.Exists(Assignment.IsHealthy) ? named.Where(Assignment.IsHealthy) : named.Take(1);
         return new Survey(
             all.Count > 0,
-            named is null ? null : LoadAssignment.BuildEndpoint(named, Assignment.IsHealthy(named))
+            [
+                .. chosen
+                    .DistinctBy(static it => (it.Host, it.Port))
+                    .Select(it => LoadAssignment.BuildEndpoint(it, Assignment.IsHealthy(it))),
+            ]
         );
     }
 }

@@ -20,7 +20,8 @@ internal static class MeshGatewayProxy
 {
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
-        var gateway = Gateway.Create(context, proxy);
+        var defaults = EntriesQuery.One<ServiceDefaults>(context, ConfigEntryKinds.ServiceDefaults, proxy.Identity);
+        var gateway = Gateway.Create(context, proxy) with { Limits = defaults?.UpstreamConfig?.Defaults?.Limits };
         var resources = new ResourceSet(context.Budget) { SentWhenEmpty = [ResourceType.Cluster] };
         var domain = context.Require(new RootsQuery())?.TrustDomain;
         var servers = ServerRoutes.Create(context, proxy.Service);

@@ -79,7 +79,7 @@ internal sealed class ServerRoutes
         )
         {
             resources.Add(servers);
-            resources.Add(Clusters.Discovered(servers.Cluster, gateway.ConnectTimeout, gateway.Style.FetchTimeout));
+            resources.Add(gateway.Discovered(servers.Cluster));
         }
     }
 

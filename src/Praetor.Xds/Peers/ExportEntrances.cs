@@ -41,7 +41,12 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
     {
         var query = new ChainQuery(service);
         var clusters = new UpstreamClusters(
-            new UpstreamTarget(service) { Chain = query, RenamedServices = context.RenamedServices },
+            new UpstreamTarget(service)
+            {
+                Chain = query,
+                Limits = gateway.Limits,
+                RenamedServices = context.RenamedServices,
+            },
             gateway.Name,
             gateway.Style.FetchTimeout
         )

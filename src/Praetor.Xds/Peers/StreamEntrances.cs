@@ -32,7 +32,7 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
 
         var own = $"server.{context.AgentSettings.Datacenter}.peering.{roots.TrustDomain}";
         resources.Add(new OwnServers(own));
-        resources.Add(Clusters.Discovered(own, gateway.ConnectTimeout, gateway.Style.FetchTimeout));
+        resources.Add(gateway.Discovered(own));
         _passed.Add((own, "mesh_gateway_local_peering_server"));
         foreach (var peer in (context.Read(new DialedServersQuery()) ?? []).GroupBy(static it => it.ServerName))
         {
@@ -73,16 +73,16 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
             },
         });
 
-    /// <summary>EDS does not support host names, so a peer with a host name gets a DNS cluster for that name.</summary>
+    /// <summary>EDS does not support host names, so a peer with host names gets a DNS cluster.</summary>
     private Cluster BuildCluster(string name, IEnumerable<DialedServer> servers)
     {
-        if (BuildEndpoints(servers).Find(static it => !HasIP(it)) is { } named)
+        if (BuildEndpoints(servers).FindAll(static it => !HasIP(it)) is { Count: > 0 } named)
         {
-            return gateway.BuildEndpointCluster(name, named);
+            return gateway.BuildNamedCluster(name, named);
         }
 
         resources.Add(new PeerServers(name));
-        return Clusters.Discovered(name, gateway.ConnectTimeout, gateway.Style.FetchTimeout);
+        return gateway.Discovered(name);
     }
 
     private static List<LbEndpoint> BuildEndpoints(IEnumerable<DialedServer> servers) =>

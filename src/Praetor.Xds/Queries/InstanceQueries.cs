@@ -63,7 +63,11 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
                 Filter = IsBehindGateway ? Filter : SubsetFilter.WithGateways(Filter),
                 AllowStale = true,
             },
-            reply => Instances.Create(Service, DatacenterFor(context), context, reply.Nodes),
+            reply =>
+                Instances.Create(Service, DatacenterFor(context), context, reply.Nodes) with
+                {
+                    IsIncomplete = IsBehindGateway && reply.ResultsFilteredByAcls,
+                },
             cancellationToken
         );
 }

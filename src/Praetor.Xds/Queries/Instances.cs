@@ -11,6 +11,9 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
     /// <summary>Set only for a peer's service that has an instance.</summary>
     public PeerTerms? Terms { get; init; }
 
+    /// <summary>Whether ACLs have hidden instances. Set only for the instances behind a terminating gateway.</summary>
+    public bool IsIncomplete { get; init; }
+
     public static Instances Create(
         string service,
         string datacenter,
@@ -28,7 +31,8 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
 
     public bool Equals(Instances? other) =>
         other is not null
-        && (Service, Datacenter, Terms) == (other.Service, other.Datacenter, other.Terms)
+        && (Service, Datacenter, Terms, IsIncomplete)
+            == (other.Service, other.Datacenter, other.Terms, other.IsIncomplete)
         && All.SequenceEqual(other.All);
 
     public override int GetHashCode() => HashCode.Combine(Service, Datacenter, All.Count);
@@ -68,6 +72,9 @@ internal sealed record Instance
     /// <summary>Whether transparent proxies may dial the instance's own address directly.</summary>
     public bool IsDialedDirectly { get; init; }
 
+    /// <summary>Whether a terminating gateway stands in for the service's own instances.</summary>
+    public bool IsTerminatingGateway { get; init; }
+
     /// <summary>The instance's locality, which defaults to that of its node.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
@@ -98,6 +105,7 @@ internal sealed record Instance
             ),
             PlatformIP = own.Kind == ServiceKinds.TerminatingGateway ? "" : Tagged("virtual"),
             IsDialedDirectly = own.Proxy.TransparentProxy.DialedDirectly,
+            IsTerminatingGateway = own.Kind == ServiceKinds.TerminatingGateway,
             Place = Place.FromLocality(own.Locality ?? node.Locality),
         };
 

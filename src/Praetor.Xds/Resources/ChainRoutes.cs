@@ -232,10 +232,11 @@ internal static class ChainRoutes
         // Uses 32-bit floats and truncates, as in Consul. A single weight may be negative or above 100.
         var weights = splits.Select(static split => Math.Clamp((long)(split.Weight * 100f), 0, WeightsTotal)).ToArray();
 
-        // Correct the rounding error. A shortfall goes to the first split, and an excess is taken from the first
-        // splits.
+        // Correct the rounding error. A shortfall goes to the first split that should get requests, and an excess is
+        // taken from the first splits.
         var missing = WeightsTotal - weights.Sum();
-        for (var at = 0; missing != 0; at++)
+        var first = splits.Index().FirstOrDefault(static it => it.Item.Weight > 0).Index;
+        for (var at = first; missing != 0; at++)
         {
             var change = Math.Max(missing, -weights[at]);
             (weights[at], missing) = (weights[at] + change, missing - change);

@@ -195,7 +195,7 @@ internal static class Clusters
     }
 
     /// <summary>A null value selects Envoy's default.</summary>
-    private static Cluster Limited(this Cluster cluster, UpstreamLimits? limits, PassiveHealthCheck? check)
+    public static Cluster Limited(this Cluster cluster, UpstreamLimits? limits, PassiveHealthCheck? check)
     {
         cluster.CircuitBreakers = new CircuitBreakers();
         if (limits is not null)

@@ -32,6 +32,9 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
     /// <summary>Whether it is normal for the cluster to have no instance, as for a failover target.</summary>
     public bool MayBeEmpty { get; init; }
 
+    /// <summary>Whether another target takes the traffic if this cluster has no healthy endpoint.</summary>
+    public bool HasFailover { get; init; }
+
     /// <summary>
     /// The locality of the downstream proxy, if the nearest instances have priority. Null if all instances have the
     /// same priority.
@@ -52,7 +55,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
     /// </summary>
     protected override XdsResource? Render(RenderContext context)
     {
-        var instances = context.Read(Query)?.All;
+        var instances = ReadInstances(context);
         var called = Gateways is null ? instances : context.Read(Gateways)?.All;
         var isKnown = instances is not null && called is not null;
         var isAnyHealthy = instances?.Any(IsHealthy) == true;
@@ -92,10 +95,34 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
     }
 
     /// <summary>
+    /// Returns the instances, or null if they are not known. If a failover can take the traffic, a terminating gateway
+    /// counts as critical while it has no healthy instance to forward to. An instance that ACLs hide may be healthy.
+    /// </summary>
+    public IReadOnlyList<Instance>? ReadInstances(RenderContext context)
+    {
+        var instances = context.Read(Query)?.All;
+        if (
+            !HasFailover
+            || Query is not MeshInstancesQuery mesh
+            || instances?.Any(static it => it.IsTerminatingGateway) != true
+            || context.Read(mesh with { IsBehindGateway = true }) is not { IsIncomplete: false } external
+            || external.All.Any(IsHealthy)
+        )
+        {
+            return instances;
+        }
+
+        return
+        [
+            .. instances.Select(static it => it.IsTerminatingGateway ? it with { Health = HealthStatus.Critical } : it),
+        ];
+    }
+
+    /// <summary>
     /// Consul ignores the health of the gateways between datacenters. Here they all stay in use only if none is healthy or their
     /// health is unknown, so that a wrong check or an unreachable datacenter cannot stop the calls.
     /// </summary>
-    private Func<Instance, bool> ChooseUsable(RenderContext context, IReadOnlyList<Instance> called)
+    public Func<Instance, bool> ChooseUsable(RenderContext context, IReadOnlyList<Instance> called)
     {
         if (Gateways is null || Query is ImportedInstancesQuery)
         {

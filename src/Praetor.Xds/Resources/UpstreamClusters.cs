@@ -4,6 +4,7 @@ using Envoy.Config.Core.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
 using Praetor.Model.Chains;
+using Praetor.Xds.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
 using Praetor.Xds.Queries;
@@ -113,7 +114,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             && import.Connect(context, cluster, Upstream.GatewayMode) is { } assignment
         )
         {
-            resources.Add(assignment);
+            AddEndpoints(context, resources, cluster, assignment);
         }
 
         resources.Add(cluster.Secured(import.BuildTls(resources, identity)));
@@ -176,7 +177,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                     .Limited(context, Upstream.Limits, Upstream.HealthCheck)
                     .Balanced(context, step.Node.LoadBalancer)
                     .Speaking(Upstream.ProtocolOr(chain.Protocol));
-            if (TryAddTarget(context, resources, cluster, (target, index > 0), identity))
+            if (TryAddTarget(context, resources, cluster, (target, index > 0, index < ids.Count - 1), identity))
             {
                 members.Add(member);
             }
@@ -203,7 +204,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         RenderContext context,
         ResourceSet resources,
         Cluster cluster,
-        (ChainTarget Target, bool IsFailover) member,
+        (ChainTarget Target, bool IsFailover, bool HasFailover) member,
         MeshIdentity? identity
     )
     {
@@ -221,6 +222,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             assignment = BuildAssignment(cluster.Name, target, context.AgentSettings) with
             {
                 Near = FindPreferredPlace(context, target),
+                HasFailover = member.HasFailover,
             };
         }
         else if (
@@ -236,13 +238,37 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             return false;
         }
 
-        resources.Add(cluster);
         if (assignment is not null)
         {
-            resources.Add(assignment with { MayBeEmpty = member.IsFailover });
+            AddEndpoints(context, resources, cluster, assignment with { MayBeEmpty = member.IsFailover });
         }
 
+        resources.Add(cluster);
         return true;
+    }
+
+    /// <summary>
+    /// Adds the load assignment of a cluster. If the mesh gateways on the way have only host names, it turns the cluster
+    /// into a DNS cluster instead.
+    /// </summary>
+    private static void AddEndpoints(
+        RenderContext context,
+        ResourceSet resources,
+        Cluster cluster,
+        LoadAssignment assignment
+    )
+    {
+        if (
+            assignment.Gateways is not null
+            && cluster.Type == Cluster.Types.DiscoveryType.Eds
+            && context.Read(new NamedMeshGateway(assignment)) is { } named
+        )
+        {
+            cluster.Resolving(named, isStrict: false);
+            return;
+        }
+
+        resources.Add(assignment);
     }
 
     /// <summary>

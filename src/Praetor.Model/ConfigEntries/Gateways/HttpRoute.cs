@@ -91,11 +91,21 @@ public sealed partial record HttpRouteRule
     /// <summary>The services that receive the matching requests.</summary>
     public IReadOnlyList<HttpRouteService>? Services { get; init; }
 
+    /// <summary>
+    /// Returns the weight that applies to each of the rule's services. Clients send 0 for a weight that is not set, so 0
+    /// drains a service only if another service has a positive weight. A negative weight counts as 1.
+    /// </summary>
+    public IEnumerable<int> ListWeights()
+    {
+        var hasWeights = Services?.Any(static it => it.Weight > 0) == true;
+        return (Services ?? []).Select(it => it.Weight == 0 && hasWeights ? 0 : Math.Max(it.Weight, 1));
+    }
+
     internal HttpRouteRule Normalize() =>
         this with
         {
             Matches = Matches?.Select(static it => it.Normalize()).ToList(),
-            Services = Services?.Select(static it => it with { Weight = Math.Max(it.Weight, 1) }).ToList(),
+            Services = Services?.Zip(ListWeights(), static (it, weight) => it with { Weight = weight }).ToList(),
         };
 }
 
@@ -109,7 +119,9 @@ public sealed partial record HttpRouteService
     public string Name { get; init; } = "";
 
     /// <summary>
-    /// The service's share of the requests, relative to the other services of the rule. The default is <c>1</c>.
+    /// The service's share of the requests, relative to the other services of the rule. A service with the weight
+    /// <c>0</c> gets no requests if another service of the rule has a positive weight. The default is <c>0</c> if
+    /// another service has a positive weight, and otherwise <c>1</c>.
     /// </summary>
     public int Weight { get; init; }
 
