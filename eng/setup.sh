@@ -114,6 +114,10 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need ab apache2-utils
     need redis-server redis-server
     need chromium chromium
+    need javac default-jdk-headless
+    need /usr/share/java/tomcat10-embed-core.jar libtomcat10-embed-java
+    need /usr/share/java/tomcat10-annotations-api.jar libtomcat10-java
+    need /usr/lib/python3/dist-packages/grpc python3-grpcio
     programs+=(consul traefik grpcurl)
     dashboard=artifacts/programs/aspire-dashboard
     ;;

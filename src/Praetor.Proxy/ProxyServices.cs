@@ -8,7 +8,7 @@ namespace Praetor.Proxy;
 /// <summary>What all proxies of a process share.</summary>
 internal sealed record ProxyServices(TimeProvider Time, ILogger Logger, IWebClient Web, AccessLogWriter AccessLogs)
 {
-    public TrafficMetrics Metrics { get; } = new();
+    public TrafficMetrics Metrics { get; } = new(Time);
 
     public AuthorizerConnections Authorizers { get; } = new();
 }

@@ -46,7 +46,7 @@ internal sealed class RunningProxy : IDisposable
         (Tables, Connections) = (new ProxyTables(services, _log), new AcceptedConnections(descriptors, _log));
         var reports = new TrafficReports(source.Service, source.Calls, services, _log);
         _client = new UpstreamClient(_log, services.Time);
-        _requests = new RequestHandler(Tables, reports, _client, services.Time) { Spans = spans };
+        _requests = new RequestHandler(Tables, reports, _client, servers.Budget, services.Time) { Spans = spans };
         _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);
         source.Calls?.ListenError = FindListenError;
         source.Calls?.Certificate = FindFirstToExpire;

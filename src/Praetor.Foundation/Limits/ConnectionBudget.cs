@@ -44,6 +44,15 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
     /// <summary>The bytes that all connections hold, without the connections that this budget has closed.</summary>
     public long Held => Volatile.Read(ref _held);
 
+    /// <summary>The bytes that all connections may hold now.</summary>
+    public long Limit => getLimit();
+
+    /// <summary>
+    /// Lets the owner free memory in a milder way, before the budget closes connections. The function returns true if
+    /// enough memory is about to be freed. It is called on any thread, and possibly under Kestrel's locks.
+    /// </summary>
+    public Func<bool>? TryRelieve { get; init; }
+
     /// <summary>How many connections have been opened. It serves as the clock for the age of a charge.</summary>
     internal long OpenedCount { get; private set; }
 
@@ -74,7 +83,7 @@ public sealed class ConnectionBudget(Func<long> getLimit, TimeProvider time)
     internal void Enforce()
     {
         var limit = getLimit();
-        if (Held <= limit)
+        if (Held <= limit || TryRelieve?.Invoke() == true)
         {
             return;
         }

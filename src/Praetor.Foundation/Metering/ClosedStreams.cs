@@ -13,6 +13,8 @@ internal sealed class ClosedStreams(int periodSeconds)
     private Period _previous;
     private int _seconds;
 
+    public long Count => _current.Count + _previous.Count;
+
     /// <param name="headerBytes">What the stream's headers cost beyond ordinary headers.</param>
     public void Add(long headerBytes) =>
         _current = new(_current.Count + 1, _current.Bytes + headerBytes, Math.Max(_current.Largest, headerBytes));
@@ -20,7 +22,7 @@ internal sealed class ClosedStreams(int periodSeconds)
     /// <param name="countMax">How many of these streams Kestrel keeps at most.</param>
     public long EstimateBytes(int countMax)
     {
-        var count = Math.Min(countMax, _current.Count + _previous.Count);
+        var count = Math.Min(countMax, Count);
         var headerBytesMax = count * Math.Max(_current.Largest, _previous.Largest);
         return (count * MemoryCosts.Http2Stream) + Math.Min(headerBytesMax, _current.Bytes + _previous.Bytes);
     }

@@ -28,6 +28,8 @@ internal sealed class Http2Frames(int prefaceLength)
 
     public int StreamId => ((_header[5] & 0x7f) << 24) | (_header[6] << 16) | (_header[7] << 8) | _header[8];
 
+    public bool IsData => Type == DataType;
+
     public bool IsHeaders => Type == HeadersType;
 
     public bool IsReset => Type == ResetType;
@@ -39,9 +41,9 @@ internal sealed class Http2Frames(int prefaceLength)
     /// <summary>Whether the last read has reached the end of the frame.</summary>
     public bool IsComplete => _headerLength == HeaderLength && _payloadRead == PayloadLength;
 
-    private byte Type => _header[3];
+    public int PayloadLength => (_header[0] << 16) | (_header[1] << 8) | _header[2];
 
-    private int PayloadLength => (_header[0] << 16) | (_header[1] << 8) | _header[2];
+    private byte Type => _header[3];
 
     /// <summary>Reads the next piece of one frame, which the properties then describe.</summary>
     /// <param name="bytes">The bytes that have not been read yet.</param>

@@ -47,6 +47,9 @@ public sealed class Http2Meter : ConnectionMeter, IDuplexPipe
 
     public void EndLease() => _streams.CountLeased(-1);
 
+    /// <summary>How many bytes of its request body an open stream has received; 0 for any other stream.</summary>
+    public long CountBodyBytes(int streamId) => _streams.CountBodyBytes(streamId);
+
     /// <summary>Call this from Kestrel's heartbeat, once a second.</summary>
     public void Tick()
     {

@@ -103,6 +103,14 @@ internal sealed class Http2Streams(ConnectionCharge charge, long streamBytes, in
         Charge(growth);
     }
 
+    public long CountBodyBytes(int streamId)
+    {
+        lock (_gate)
+        {
+            return _open.GetValueOrDefault(streamId).BodyBytes;
+        }
+    }
+
     public void Tick()
     {
         long growth;
@@ -139,6 +147,7 @@ internal sealed class Http2Streams(ConnectionCharge charge, long streamBytes, in
         {
             var after = new OpenStream(
                 before.HeaderBytes + headerBytes,
+                before.BodyBytes + (_received is { IsData: true, IsComplete: true } ? _received.PayloadLength : 0),
                 before.HasRequestEnded || _received.EndsStream
             );
             _extraHeaderBytes += after.ExtraHeaderBytes - before.ExtraHeaderBytes;
@@ -174,13 +183,17 @@ internal sealed class Http2Streams(ConnectionCharge charge, long streamBytes, in
     private long MeasureGrowthLocked()
     {
         // Kestrel takes new streams from its pool, and tracks twice as many streams as may be open.
+        // That limit applies to draining and reset streams together.
+        var trackedMax = 2 * streamsMax;
+        var untracked = Math.Min(_draining.Count, trackedMax) + Math.Min(_reset.Count, trackedMax) - trackedMax;
         var bytes =
             (Math.Max(0, _open.Count - _leasedCount) * streamBytes)
             + _extraHeaderBytes
             + _hpack.RetainedBytes
             + _pooled.EstimateBytes(Math.Min(PooledMax, _openCountPeak - _open.Count))
-            + _draining.EstimateBytes(2 * streamsMax)
-            + _reset.EstimateBytes(2 * streamsMax);
+            + _draining.EstimateBytes(trackedMax)
+            + _reset.EstimateBytes(trackedMax)
+            - (Math.Max(0, untracked) * MemoryCosts.Http2Stream);
         var growth = bytes - _chargedBytes;
         _chargedBytes = bytes;
         return growth;
@@ -194,7 +207,7 @@ internal sealed class Http2Streams(ConnectionCharge charge, long streamBytes, in
         }
     }
 
-    private readonly record struct OpenStream(long HeaderBytes, bool HasRequestEnded)
+    private readonly record struct OpenStream(long HeaderBytes, long BodyBytes, bool HasRequestEnded)
     {
         public long ExtraHeaderBytes => Math.Max(0, HeaderBytes - OrdinaryHeaderBytes);
     }

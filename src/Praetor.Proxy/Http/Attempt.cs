@@ -61,7 +61,8 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
             Authority = forwarding.Route.Rewrite.RewriteHost(host.Address) ?? headers.Host.ToString(),
             Headers = headers,
             Body = forwarding.Body,
-            Charge = _call.Downstream.Charge,
+            RepeatedHeaders = _call.Request.RepeatedHeaders,
+            Charge = _call.Charge,
             IsWebSocket = _call.IsWebSocket,
             AcceptsTrailers = _call.IsBridged || HopFields.Lists(headers.TE, "trailers"),
         };
@@ -171,7 +172,9 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
 
             if (hasBody)
             {
+                _call.UnsentBytes = piece.Length;
                 await Response.Body.WriteAsync(piece, idle.Token);
+                _call.UnsentBytes = 0;
             }
         }
 
@@ -212,7 +215,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
                 body = prior;
             }
 
-            await body.CompleteAsync();
+            await body.CompleteAsync().WaitAsync(_call.Aborted);
             await sending;
         }
     }
@@ -221,7 +224,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
     {
         if (_call.IsAborted)
         {
-            if (!_hasResponse && _call.Denial is null && _call.Deadline.IsOver)
+            if (!_hasResponse && _call is { Denial: null, ShedBytes: 0, Deadline.IsOver: true })
             {
                 // As in Envoy, a timeout counts for the passive health check.
                 host.Cluster.Report(host, hasFailed: true);
@@ -230,6 +233,13 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
             return Forwarding.FindAbortReason(_call) is { } reason
                 ? AttemptOutcome.Failed(reason)
                 : new(AttemptStatus.ClientLeft);
+        }
+
+        // An HTTP/2 body fails only together with its stream. Kestrel reports such an abort a moment later.
+        if (forwarding.Body is { HasFailed: true } && (_call.StreamId > 0 || _call.Charge?.Connection.IsClosed == true))
+        {
+            _call.Context.Abort();
+            return new(AttemptStatus.ClientLeft);
         }
 
         if (failure is FormatException || forwarding.Body is { HasFailed: true })
@@ -281,7 +291,10 @@ internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budg
             _ => (
                 LocalReply.Terminated.Because(
                     $"{upstream} closed the connection before its response was complete: {failure.GetBaseException().Message}"
-                ),
+                ) with
+                {
+                    IsConnectionLost = failure is not ResetStreamException,
+                },
                 AttemptFailure.Reset
             ),
         };

@@ -44,6 +44,11 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
             return LocalReply.Denied.Because(denial);
         }
 
+        if (call.ShedBytes > 0)
+        {
+            return LocalReply.ShortOfMemory(call.Downstream, "reset a stream");
+        }
+
         if (call.Deadline.IsOver)
         {
             return LocalReply.TimedOut.Because(
@@ -186,13 +191,13 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         }
 
         // An HTTP/1.1 request has an upstream connection to itself, which costs as much as the client's connection.
-        var charge = speaksHttp2 ? null : call.Downstream.Charge;
+        var charge = speaksHttp2 ? null : call.Charge;
         var cost = host.Cluster.Dialer.Tls is null ? MemoryCosts.HttpConnection : MemoryCosts.HttpsConnection;
         charge?.Add(cost);
         host.Enter();
         try
         {
-            await (charge?.WaitForRoomAsync(hasNewRequests: false) ?? default);
+            await (charge?.Connection.WaitForRoomAsync(hasNewRequests: false) ?? default);
             return await new Attempt(this, host, budget, time).RunAsync(client, speaksHttp2);
         }
         catch (ConnectionClosedException closed)

@@ -36,6 +36,9 @@ internal sealed class HandedConnection : DefaultConnectionContext
 
     public Downstream Downstream { get; }
 
+    /// <summary>Null unless the connection uses HTTP/2.</summary>
+    public GoAwayWriter? GoAway { get; private set; }
+
     /// <summary>Completes when Kestrel no longer uses it.</summary>
     public Task Ended => _ended.Task;
 
@@ -47,7 +50,13 @@ internal sealed class HandedConnection : DefaultConnectionContext
     {
         if (isHttp2)
         {
-            Transport = new Http2Meter(Transport, charge, MemoryCosts.ProxiedRequest, HttpServer.StreamsMax)
+            GoAway = new GoAwayWriter(Transport.Output, Downstream.Connection.Stream);
+            Transport = new Http2Meter(
+                new Duplex(Transport.Input, GoAway),
+                charge,
+                MemoryCosts.Http2Stream,
+                HttpServer.StreamsMax
+            )
             {
                 AllowsLargeTrailers = true,
             };

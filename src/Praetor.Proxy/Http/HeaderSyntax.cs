@@ -20,6 +20,15 @@ internal static class HeaderSyntax
     /// <summary>Whether a text has no control character other than a tab (RFC 9110, section 5.5).</summary>
     public static bool IsValue(string value) => !value.AsSpan().ContainsAny(Controls);
 
+    public static string Trim(string? value) => value?.Trim(Blanks) ?? "";
+
+    /// <summary>
+    /// Whether the values of a repeated header must reach an HTTP/2 upstream as one value. HTTP/2 clients split
+    /// <c>Cookie</c> only to compress it, and many applications read just one such header.
+    /// </summary>
+    public static bool StaysJoined(string name, StringValues values) =>
+        values.Count > 1 && name.Equals("Cookie", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>
     /// Combines the values of a repeated request header into one value, without the white space around each of them.
     /// </summary>

@@ -9,7 +9,8 @@ using Praetor.Proxy.Tracing;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// The state of one request in the proxy. Only the request's task uses it, except for <see cref="Reauthorize"/>.
+/// The state of one request in the proxy. Only the request's task changes it, except for <see cref="Reauthorize"/>
+/// and <see cref="Shed"/>.
 /// </summary>
 internal sealed class HttpCall(
     HttpContext context,
@@ -20,6 +21,7 @@ internal sealed class HttpCall(
 ) : Traffic(downstream, time), IDisposable
 {
     private volatile string? _denial;
+    private long _shedBytes;
 
     public HttpContext Context => context;
 
@@ -34,6 +36,18 @@ internal sealed class HttpCall(
     /// The request as the intentions saw it, before a route changed it. Null if no RBAC filter has run.
     /// </summary>
     public RequestAttributes? Authorized { get; set; }
+
+    /// <summary>The memory that the request holds; null if nothing accounts for it.</summary>
+    public RequestCharge? Charge { get; init; }
+
+    /// <summary>The ID of the client's HTTP/2 stream; 0 for HTTP/1.1.</summary>
+    public int StreamId { get; init; }
+
+    /// <summary>The length of the part of the response body that Kestrel is sending.</summary>
+    public int UnsentBytes { get; set; }
+
+    /// <summary>The memory that the proxy expects to free by aborting the request; 0 unless it is doing so.</summary>
+    public long ShedBytes => Volatile.Read(ref _shedBytes);
 
     /// <summary>Null if none matches.</summary>
     public RouteEntry? Route { get; set; }
@@ -66,8 +80,8 @@ internal sealed class HttpCall(
     public double? BytesPerSecondMax { get; set; }
 
     /// <summary>
-    /// Cancels the request when the client disconnects, the route's timeout expires or a new intention denies the
-    /// request. The timer does not run until it is restarted.
+    /// Cancels the request when the client disconnects, the route's timeout expires, a new intention denies the
+    /// request or the proxy needs its memory. The timer does not run until it is restarted.
     /// </summary>
     public ResettableTimeout Deadline { get; } = new(Timeout.InfiniteTimeSpan, time, context.RequestAborted);
 
@@ -99,11 +113,18 @@ internal sealed class HttpCall(
         }
     }
 
-    /// <summary>Starts the route's timeout, unless an intention is already aborting the request.</summary>
+    /// <summary>Aborts the request to free its memory. The caller holds the connection's lock.</summary>
+    public void Shed(long bytes)
+    {
+        Interlocked.Exchange(ref _shedBytes, bytes);
+        Deadline.Restart(TimeSpan.Zero);
+    }
+
+    /// <summary>Starts the route's timeout, unless the request is already being aborted.</summary>
     public void StartDeadline(TimeSpan timeout)
     {
         Deadline.Restart(timeout);
-        if (_denial is not null)
+        if (_denial is not null || ShedBytes > 0)
         {
             Deadline.Restart(TimeSpan.Zero);
         }

@@ -33,15 +33,20 @@ internal sealed class HttpServer
     /// <summary>How many bytes of its body an HTTP/2 request may send ahead of the upstream.</summary>
     internal const int StreamWindow = 256 * 1024;
 
+    // Longer than a round trip. Most clients close the connection earlier, when their last stream has ended.
+    private static readonly TimeSpan GoAwayGrace = TimeSpan.FromSeconds(1);
+
     // Kestrel normally accepts each connection immediately. If this queue is full, new connections wait.
     private readonly Channel<HandedConnection> _handed = Channel.CreateBounded<HandedConnection>(64);
     private readonly ProxyLog _log;
+    private readonly TimeProvider _time;
     private readonly KestrelServer _kestrel;
     private readonly Task _started;
 
-    public HttpServer(bool isHttp2, int headersKiB, ProxyLog log)
+    public HttpServer(bool isHttp2, int headersKiB, ProxyLog log, TimeProvider time)
     {
         _log = log;
+        _time = time;
         _kestrel = new KestrelServer(
             Options.Create(BuildOptions(isHttp2, headersKiB * 1024)),
             this,
@@ -129,7 +134,7 @@ internal sealed class HttpServer
             listen =>
             {
                 listen.Protocols = isHttp2 ? HttpProtocols.Http2 : HttpProtocols.Http1;
-                listen.Use(static next => connection => ServeUntilRetiredAsync(connection, next));
+                listen.Use(next => connection => ServeUntilRetiredAsync(connection, next));
             }
         );
         return options;
@@ -146,17 +151,42 @@ internal sealed class HttpServer
     private static int ChooseConnectionWindow() =>
         (int)Math.Clamp(MemoryShares.Ceilings.ProxyConnections.Bytes / 4, 4 << 20, 2 * StreamsMax * StreamWindow);
 
-    private static async Task ServeUntilRetiredAsync(ConnectionContext connection, ConnectionDelegate next)
+    private async Task ServeUntilRetiredAsync(ConnectionContext connection, ConnectionDelegate next)
     {
         var lifetime = connection.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>();
-        var downstream = connection.Features.GetRequiredFeature<HandedConnection>().Downstream;
-        await using var retired = downstream.Retired.Register(lifetime.RequestClose);
+        var handed = connection.Features.GetRequiredFeature<HandedConnection>();
+        var downstream = handed.Downstream;
         await using var closed = downstream.Closed.Register(connection.Abort);
         if (connection.Transport is Http2Meter meter)
         {
             connection.Features.GetRequiredFeature<IConnectionHeartbeatFeature>().OnHeartbeat(_ => meter.Tick(), meter);
         }
 
-        await next(connection);
+        if (handed.GoAway is not { } goAway)
+        {
+            await using var retired = downstream.Retired.Register(lifetime.RequestClose);
+            await next(connection);
+            return;
+        }
+
+        var serving = next(connection);
+        await serving.WaitAsync(downstream.Retired).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!serving.IsCompleted)
+        {
+            // If the write fails, the connection has ended. If it hangs, it fails when the connection is closed.
+            var announcing = goAway.AnnounceAsync(downstream.Closed);
+            await Task.WhenAny(serving, announcing);
+            await serving.WaitAsync(GoAwayGrace, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            lifetime.RequestClose();
+            await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!announcing.IsCompleted)
+            {
+                downstream.Connection.Abort();
+            }
+
+            await announcing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        await serving;
     }
 }

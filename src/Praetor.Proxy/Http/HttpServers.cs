@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Collections.Concurrent;
 using System.IO.Pipelines;
-using System.Net;
 using System.Net.Security;
 using Microsoft.AspNetCore.Http;
 using Praetor.Foundation.Limits;
@@ -29,14 +28,13 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     private readonly ConcurrentDictionary<(bool IsHttp2, int HeadersKiB), Lazy<HttpServer>> _servers = [];
 
     /// <summary>Bounds the memory of all HTTP connections of the process.</summary>
-    public ConnectionBudget Budget { get; init; } =
-        new(static () => MemoryShares.Ceilings.ProxyConnections.Bytes, time);
+    public StreamBudget Budget { get; init; } = new(static () => MemoryShares.Ceilings.ProxyConnections.Bytes, time);
 
     /// <summary>Serves a connection until it has ended.</summary>
     /// <param name="headersKiB">The maximum total size of a request's headers.</param>
     public async Task ServeAsync(Downstream downstream, int headersKiB, RequestDelegate handler)
     {
-        using var charge = Budget.Open(() =>
+        using var charge = Budget.Connections.Open(() =>
             ThreadPool.UnsafeQueueUserWorkItem(CloseForMemory, downstream, preferLocal: false)
         );
         downstream.Charge = charge;
@@ -64,8 +62,13 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         {
             var key = (IsHttp2: await BeginsHttp2Async(input.Reader, downstream.Retired), HeadersKiB: headersKiB);
             handed.AddMeter(key.IsHttp2, charge, pool);
+            if (handed.Transport is Http2Meter meter)
+            {
+                Budget.Add(downstream, meter);
+            }
+
             await _servers
-                .GetOrAdd(key, it => new(() => new HttpServer(it.IsHttp2, it.HeadersKiB, log)))
+                .GetOrAdd(key, it => new(() => new HttpServer(it.IsHttp2, it.HeadersKiB, log, time)))
                 .Value.ServeAsync(handed);
             await input.Reader.CompleteAsync();
             await downstream.Connection.EndSendingAsync().WaitAsync(LingerMax, time, CancellationToken.None);
@@ -77,6 +80,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         }
         finally
         {
+            Budget.Remove(downstream);
             downstream.Connection.Abort();
             await input.Reader.CompleteAsync();
             await reading;
@@ -93,11 +97,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
 
     private void CloseForMemory(Downstream downstream)
     {
-        log.Failed(
-            "memory",
-            $"closed a connection from {(downstream.Remote as IPEndPoint)?.Address} to {downstream.Listener}, because "
-                + "the HTTP connections have filled their memory. Stop that client, or give the proxy more memory"
-        );
+        log.Failed("memory", LocalReply.ShortOfMemory(downstream, "closed a connection").Cause);
         downstream.Close("the proxy is short of memory");
     }
 

@@ -53,7 +53,7 @@ internal static class IncomingRequest
             TakeVersion(call)
             ?? ValidateHead(request, call.Request)
             ?? TakeUpgrade(call, tunnel)
-            ?? TakeValues(request.Headers)
+            ?? TakeValues(call)
             ?? TakeHeaders(call)
             ?? TakePath(call);
         if (rejection is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
@@ -187,11 +187,12 @@ internal static class IncomingRequest
     }
 
     /// <summary>
-    /// Gives each header the single value that the application will read. HTTP/2 keeps the white space around a value,
+    /// Gives each header the single value that filters and routes read. HTTP/2 keeps the white space around a value,
     /// and HTTP/1.1 does not.
     /// </summary>
-    private static LocalReply? TakeValues(IHeaderDictionary headers)
+    private static LocalReply? TakeValues(HttpCall call)
     {
+        var headers = call.Request.Headers;
         List<(string Name, string Value)>? changed = null;
         foreach (var (name, values) in headers)
         {
@@ -204,6 +205,11 @@ internal static class IncomingRequest
             if (values != value)
             {
                 (changed ??= []).Add((name, value));
+            }
+
+            if (values.Count > 1)
+            {
+                (call.Request.RepeatedHeaders ??= new(StringComparer.OrdinalIgnoreCase))[name] = values;
             }
         }
 
@@ -291,6 +297,7 @@ internal static class IncomingRequest
             )
             {
                 Scheme = request.Scheme,
+                RepeatedHeaders = request.RepeatedHeaders,
             };
         }
 

@@ -1,9 +1,11 @@
 using System.Globalization;
+using System.Net;
 using System.Text;
 using Envoy.Config.Route.V3;
 using Microsoft.AspNetCore.Http;
 using Praetor.Model.Proxies;
 using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Http;
@@ -48,6 +50,9 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
 
     public bool IsHandshakeFailure { get; init; }
 
+    /// <summary>Whether the connection to the upstream has ended during the request.</summary>
+    public bool IsConnectionLost { get; init; }
+
     /// <summary>The status for a gRPC call. Null derives it from the HTTP status.</summary>
     public uint? GrpcStatus { get; init; }
 
@@ -73,6 +78,13 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
             IsTimeout = failure.HasTimedOut,
         };
 
+    /// <param name="action">What the proxy has done, for example <c>closed a connection</c>.</param>
+    public static LocalReply ShortOfMemory(Downstream downstream, string action) =>
+        Overflow.Because(
+            $"{action} from {(downstream.Remote as IPEndPoint)?.Address} to {downstream.Listener}, because "
+                + "the HTTP connections have filled their memory. Stop that client, or give the proxy more memory"
+        );
+
     /// <exception cref="RejectedResourceException">The route has no action, or an invalid status.</exception>
     public static LocalReply Direct(DirectResponseAction? action) =>
         action is { Status: >= 200 and < 600 }
@@ -89,10 +101,7 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
         if (call.IsGrpc)
         {
             response.ContentType = "application/grpc";
-            response.Headers.GrpcStatus = (GrpcStatus ?? ToGrpcStatus(Status)).ToString(CultureInfo.InvariantCulture);
-            response.Headers.GrpcMessage = Uri.EscapeDataString(Body)
-                .Replace("%20", " ", StringComparison.Ordinal)
-                .Replace("%3A", ":", StringComparison.Ordinal);
+            WriteGrpcStatus(response.Headers);
             return Task.CompletedTask;
         }
 
@@ -105,6 +114,14 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
 
         (response.ContentType, response.ContentLength) = ("text/plain", body.Length);
         return response.Body.WriteAsync(body, CancellationToken.None).AsTask();
+    }
+
+    public void WriteGrpcStatus(IHeaderDictionary headers)
+    {
+        headers.GrpcStatus = (GrpcStatus ?? ToGrpcStatus(Status)).ToString(CultureInfo.InvariantCulture);
+        headers.GrpcMessage = Uri.EscapeDataString(Body)
+            .Replace("%20", " ", StringComparison.Ordinal)
+            .Replace("%3A", ":", StringComparison.Ordinal);
     }
 
     /// <summary>

@@ -52,7 +52,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
     private bool _isHeld;
     private volatile bool _hasResponse;
 
-    // Null if no attempt can follow, and when the body has become too long.
+    // Null if no attempt can follow, and when the body has become too long for its limit or for the free memory.
     private ArrayBufferWriter<byte>? _kept =
         route.Retries is null && resentLengthMax == 0 ? null : new(KeptLengthFirst);
     private int _chargedBytes;
@@ -165,7 +165,11 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
 
     private void ReleaseIfUseless()
     {
-        if (_position == _kept?.WrittenCount && _reading is null && (_hasResponse || _position > _keptLengthMax))
+        if (
+            _position == _kept?.WrittenCount
+            && _reading is null
+            && (_hasResponse || _position > _keptLengthMax || IsTooCostly())
+        )
         {
             lock (_gate)
             {
@@ -174,6 +178,9 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
 
             Charge(_kept?.Capacity ?? 0);
         }
+
+        // The next read would make the buffer grow.
+        bool IsTooCostly() => _kept?.FreeCapacity == 0 && !HasEnded && call.Charge?.IsMemoryTight == true;
     }
 
     /// <summary>Does nothing after the end of the body, from which the timeout runs without a pause.</summary>
@@ -222,7 +229,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
     {
         if (Interlocked.Exchange(ref _chargedBytes, bytes) is var before && before != bytes)
         {
-            call.Downstream.Charge?.Add(bytes - before);
+            call.Charge?.Add(bytes - before);
         }
     }
 

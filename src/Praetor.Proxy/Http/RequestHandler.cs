@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
@@ -18,9 +20,13 @@ internal sealed class RequestHandler(
     ProxyTables tables,
     TrafficReports reports,
     UpstreamClient client,
+    StreamBudget memory,
     TimeProvider time
 )
 {
+    // RFC 9113, section 7. The client may send the request again, for example to another instance.
+    private const int RefusedStream = 7;
+
     private volatile bool _isDraining;
 
     /// <summary>Creates the spans of requests; null if tracing is off.</summary>
@@ -37,7 +43,18 @@ internal sealed class RequestHandler(
         }
 
         downstream.HasSentRequest = true;
-        using var call = new HttpCall(context, downstream, chain, table, time);
+        using var call = new HttpCall(context, downstream, chain, table, time)
+        {
+            Charge = downstream.Charge is { } charge ? new RequestCharge(charge, memory.Connections) : null,
+            StreamId = context.Features.Get<IHttp2StreamIdFeature>()?.StreamId ?? 0,
+        };
+        if (call is { StreamId: > 0, Charge.Connection: var connection } && !memory.TryAdmit(connection))
+        {
+            Refuse(call);
+            return;
+        }
+
+        var streamCharge = call.StreamId > 0 ? call.Charge : null;
         if (table.Logs.Count > 0)
         {
             context.Response.Body = new ResponseBody(context.Response.Body, call, time);
@@ -46,6 +63,7 @@ internal sealed class RequestHandler(
         var responding = Task.CompletedTask;
         try
         {
+            streamCharge?.Add(StreamBudget.AdmissionBytes);
             if ((call.Failure = await RunAsync(call)) is { } reply)
             {
                 responding = RespondAsync(call, reply);
@@ -54,12 +72,25 @@ internal sealed class RequestHandler(
         finally
         {
             downstream.Forget(call);
+            streamCharge?.Add(-StreamBudget.AdmissionBytes);
+            memory.End(call);
             reports.Ended(call, table.Logs);
             call.Trace?.End();
             DropFields(call);
         }
 
         await responding;
+    }
+
+    private void Refuse(HttpCall call)
+    {
+        call.Failure = LocalReply.ShortOfMemory(call.Downstream, "refused a new stream");
+
+        // Only the metrics and the access log see this status.
+        call.Context.Response.StatusCode = call.Failure.Status;
+        reports.Ended(call, call.Table.Logs);
+        DropFields(call);
+        call.Context.Features.GetRequiredFeature<IHttpResetFeature>().Reset(RefusedStream);
     }
 
     /// <summary>
@@ -75,6 +106,7 @@ internal sealed class RequestHandler(
             var headers = call.Context.Request.Headers;
             headers.Keys.ToList().ForEach(name => headers.Remove(name));
             call.Authorized = null;
+            call.Request.RepeatedHeaders?.Clear();
         }
     }
 
@@ -155,6 +187,17 @@ internal sealed class RequestHandler(
         if (!call.Context.Response.HasStarted)
         {
             return reply.WriteAsync(call);
+        }
+
+        // A gRPC client sees a reset as INTERNAL, and retries only UNAVAILABLE.
+        if (
+            reply.IsConnectionLost
+            && call is { IsGrpc: true, Context.Response.ContentLength: null }
+            && call.Context.Features.Get<IHttpResponseTrailersFeature>()?.Trailers is { IsReadOnly: false } trailers
+        )
+        {
+            reply.WriteGrpcStatus(trailers);
+            return Task.CompletedTask;
         }
 
         // Abort, so that the client does not mistake the partial response for a complete one.

@@ -160,6 +160,30 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
         }
     }
 
+    /// <summary>The requests that are being forwarded.</summary>
+    public List<HttpCall> ListCalls()
+    {
+        lock (_gate)
+        {
+            return [.. _calls];
+        }
+    }
+
+    /// <summary>Aborts a request to free its memory. Returns false if it has ended, or has been shed before.</summary>
+    public bool TryShed(HttpCall call, long bytes)
+    {
+        lock (_gate)
+        {
+            if (!_calls.Contains(call) || call.ShedBytes > 0)
+            {
+                return false;
+            }
+
+            call.Shed(bytes);
+            return true;
+        }
+    }
+
     public void Forget(HttpCall call)
     {
         lock (_gate)

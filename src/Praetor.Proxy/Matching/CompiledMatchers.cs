@@ -1,6 +1,8 @@
 using Envoy.Config.Route.V3;
 using Envoy.Type.Matcher.V3;
+using Microsoft.Extensions.Primitives;
 using Praetor.Foundation.Text;
+using Praetor.Proxy.Http;
 using Praetor.Proxy.Resources;
 using HeaderCase = Envoy.Config.Route.V3.HeaderMatcher.HeaderMatchSpecifierOneofCase;
 using TextCase = Envoy.Type.Matcher.V3.StringMatcher.MatchPatternOneofCase;
@@ -73,6 +75,10 @@ internal static class CompiledMatchers
         {
             matches = RequireEachValue(matches);
         }
+        else if (denies == false)
+        {
+            matches = KeepJoinedUnlessEachMatches(matches, name);
+        }
 
         var missing = header.TreatMissingHeaderAsEmpty ? "" : null;
         return request => (request.Header(name) ?? missing) is { } value && matches(value, request) != inverts;
@@ -134,6 +140,29 @@ internal static class CompiledMatchers
             }
 
             return matches(text[start..], request) && (start == 0 || matches(text, request));
+        };
+
+    /// <summary>
+    /// If only the joined form of a repeated header is allowed, the application receives that form. It could otherwise
+    /// read a single value that the condition does not allow.
+    /// </summary>
+    private static TextCondition KeepJoinedUnlessEachMatches(TextCondition matches, string name) =>
+        (text, request) =>
+        {
+            var isMatch = matches(text, request);
+            if (
+                isMatch
+                && request?.RepeatedHeaders is { } repeated
+                && !EachMatches(repeated.GetValueOrDefault(name), request)
+            )
+            {
+                repeated.Remove(name);
+            }
+
+            return isMatch;
+
+            bool EachMatches(StringValues values, RequestAttributes owner) =>
+                values.All(it => matches(RequestAttributes.DecodeText(HeaderSyntax.Trim(it)), owner));
         };
 
     /// <summary>The proxy has joined the values of a repeated header, and the application may split them again.</summary>

@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Primitives;
 using Praetor.Acl.Jwt;
 using Praetor.Foundation.Limits;
 using Praetor.Proxy.Http;
@@ -29,6 +30,12 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
         Path.Contains(';', StringComparison.Ordinal) ? field ??= RequestPath.RemoveParameters(Path) : null;
 
     public string Scheme { get; init; } = "http";
+
+    /// <summary>
+    /// The separate values of the headers that the client has repeated, which an HTTP/2 upstream receives in place of
+    /// their joined form. Null if there are none.
+    /// </summary>
+    public Dictionary<string, StringValues>? RepeatedHeaders { get; set; }
 
     /// <summary>
     /// The claims of each verified JWT, under the key that its provider names; null if there is none.
@@ -86,10 +93,11 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
         return this with
         {
             Headers = copy,
+            RepeatedHeaders = null,
         };
     }
 
-    private static string DecodeText(string bytes) =>
+    public static string DecodeText(string bytes) =>
         Ascii.IsValid(bytes) ? bytes : Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(bytes));
 
     private static string? FindValue(ReadOnlySpan<char> pairs, char separator, string name)

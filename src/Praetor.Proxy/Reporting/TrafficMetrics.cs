@@ -20,10 +20,14 @@ internal readonly record struct TrafficSeries(
 /// <summary>
 /// Counts the traffic of a process, and writes it in Prometheus' text format. Any thread may count without a lock.
 /// </summary>
-internal sealed class TrafficMetrics
+internal sealed class TrafficMetrics(TimeProvider time)
 {
     // About 2 MB. Later pairs of services are counted together, under the name `other`.
     private const int SeriesMax = 10_000;
+
+    // Jobs with unique names would otherwise fill the table for good.
+    private static readonly TimeSpan IdleTimeMax = TimeSpan.FromHours(1);
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromMinutes(1);
 
     private static readonly double[] BucketSeconds =
     [
@@ -39,17 +43,22 @@ internal sealed class TrafficMetrics
     ];
 
     private readonly ConcurrentDictionary<TrafficSeries, Counts> _series = [];
+    private long _sweptAt = time.GetTimestamp();
 
     public void Count(TrafficSeries series, Traffic traffic)
     {
+        var now = time.GetTimestamp();
         if (!_series.TryGetValue(series, out var counts))
         {
+            ForgetIdleCallers(now);
             counts = _series.GetOrAdd(
                 _series.Count < SeriesMax ? series : series with { Services = ("other", "other") },
-                static _ => new()
+                static (_, created) => new() { UsedAt = created },
+                now
             );
         }
 
+        Volatile.Write(ref counts.UsedAt, now);
         var duration = traffic.Duration;
         var bucket = Array.BinarySearch(BucketSeconds, duration.TotalSeconds);
         Interlocked.Increment(ref counts.Buckets[bucket >= 0 ? bucket : ~bucket]);
@@ -61,6 +70,7 @@ internal sealed class TrafficMetrics
     /// <param name="openCount">How many accepted connections are open.</param>
     public string Text(int openCount)
     {
+        ForgetIdleCallers(time.GetTimestamp());
         var all = _series
             .Select(static it => (it.Key.Status, Labels: FormatLabels(it.Key), Counts: it.Value))
             .OrderBy(static it => it.Labels, StringComparer.Ordinal)
@@ -113,6 +123,31 @@ internal sealed class TrafficMetrics
         }
     }
 
+    /// <summary>
+    /// The series of two services stay or go together. Prometheus would miss the first increase of a rare status whose
+    /// series had been dropped.
+    /// </summary>
+    private void ForgetIdleCallers(long now)
+    {
+        var sweptAt = Volatile.Read(ref _sweptAt);
+        if (
+            time.GetElapsedTime(sweptAt, now) < SweepInterval
+            || Interlocked.CompareExchange(ref _sweptAt, now, sweptAt) != sweptAt
+        )
+        {
+            return;
+        }
+
+        var idle = _series
+            .GroupBy(static it => (it.Key.Direction, it.Key.Services))
+            .Where(pair => pair.All(it => time.GetElapsedTime(Volatile.Read(ref it.Value.UsedAt), now) >= IdleTimeMax))
+            .SelectMany(static pair => pair);
+        foreach (var series in idle)
+        {
+            _series.TryRemove(series);
+        }
+    }
+
     private static string FormatLabels(TrafficSeries series) =>
         $"direction=\"{series.Direction}\",source=\"{Escaped(series.Services.Source)}\",destination=\"{Escaped(series.Services.Destination)}\","
         + (series.Status is { } status ? $"status=\"{status}\"," : "")
@@ -125,6 +160,7 @@ internal sealed class TrafficMetrics
     private sealed class Counts
     {
         public readonly long[] Buckets = new long[BucketSeconds.Length];
+        public long UsedAt;
         public long Ticks;
         public long BytesReceived;
         public long BytesSent;

@@ -1,5 +1,5 @@
 using System.Buffers;
-using Praetor.Foundation.Limits;
+using Praetor.Proxy.Http;
 
 namespace Praetor.Proxy.Streams;
 
@@ -8,7 +8,7 @@ namespace Praetor.Proxy.Streams;
 /// Not thread-safe.
 /// </summary>
 /// <param name="charge">Is charged for the array; null if something else accounts for it.</param>
-internal sealed class ByteQueue(ConnectionCharge? charge)
+internal sealed class ByteQueue(RequestCharge? charge)
 {
     // Most messages fit.
     private const int CapacityMin = 1024;

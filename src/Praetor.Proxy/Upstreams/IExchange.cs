@@ -47,3 +47,7 @@ internal sealed class InvalidResponseException(string message) : IOException(mes
 
 /// <summary>An HTTP/2 upstream has rejected a request without processing it (RFC 9113, section 8.7).</summary>
 internal sealed class RefusedStreamException() : IOException("the upstream refused the stream");
+
+/// <summary>An HTTP/2 upstream has aborted one request, and has kept its connection.</summary>
+internal sealed class ResetStreamException(int errorCode)
+    : IOException($"it reset the HTTP/2 stream with the error code {errorCode}");

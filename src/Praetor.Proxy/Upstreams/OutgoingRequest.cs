@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using Microsoft.AspNetCore.Http;
-using Praetor.Foundation.Limits;
+using Microsoft.Extensions.Primitives;
 using Praetor.Proxy.Http;
 
 namespace Praetor.Proxy.Upstreams;
@@ -28,11 +28,14 @@ internal sealed class OutgoingRequest
     /// <summary>The client's headers, after filters and routes have changed them.</summary>
     public required IHeaderDictionary Headers { get; init; }
 
+    /// <inheritdoc cref="Matching.RequestAttributes.RepeatedHeaders"/>
+    public IReadOnlyDictionary<string, StringValues>? RepeatedHeaders { get; init; }
+
     /// <summary>Null if the request has no body.</summary>
     public RequestBody? Body { get; init; }
 
-    /// <summary>The client's connection, which pays for a response that waits in the exchange.</summary>
-    public ConnectionCharge? Charge { get; init; }
+    /// <summary>Pays for the bytes that wait in the exchange.</summary>
+    public RequestCharge? Charge { get; init; }
 
     public bool IsWebSocket { get; init; }
 
@@ -66,12 +69,13 @@ internal sealed class OutgoingRequest
     public static bool IsIdempotent(string method) =>
         method is "GET" or "HEAD" or "OPTIONS" or "TRACE" or "PUT" or "DELETE";
 
-    /// <summary>
-    /// The headers that the upstream receives. Repeated headers are joined in the way that intentions read them.
-    /// </summary>
+    /// <summary>The headers that the upstream receives.</summary>
+    /// <param name="joinsValues">
+    /// Whether a repeated header becomes one value, as intentions read it. A gRPC library does not split such a value.
+    /// </param>
     /// <exception cref="FormatException">A filter has added a header that could begin another header.</exception>
-    public IEnumerable<(string Name, string Value)> ForwardedHeaders() =>
-        AcceptsTrailers ? Filter(Headers).Append(("TE", "trailers")) : Filter(Headers);
+    public IEnumerable<(string Name, string Value)> ForwardedHeaders(bool joinsValues) =>
+        AcceptsTrailers ? Filter(Headers, joinsValues).Append(("TE", "trailers")) : Filter(Headers, joinsValues);
 
     /// <summary>
     /// The trailers that an HTTP/2 upstream receives. Call it after the body has been read to its end.
@@ -80,22 +84,42 @@ internal sealed class OutgoingRequest
     public IEnumerable<(string Name, string Value)> ForwardedTrailers() =>
         Body?.Trailers switch
         {
-            null => [],
-            { Count: > TrailersMax } => throw new FormatException("The request has too many trailers."),
-            var trailers => Filter(trailers),
+            null or { Count: 0 } => [],
+            var trailers when trailers.Sum(static it => it.Value.Count) > TrailersMax => throw new FormatException(
+                "The request has too many trailers."
+            ),
+            var trailers => Filter(trailers, joinsValues: false),
         };
 
-    private static IEnumerable<(string Name, string Value)> Filter(IHeaderDictionary headers)
+    private IEnumerable<(string Name, string Value)> Filter(IHeaderDictionary headers, bool joinsValues)
     {
         foreach (var (name, values) in headers)
         {
-            if (!NotForwarded.Contains(name))
+            if (NotForwarded.Contains(name))
             {
-                var value = HeaderSyntax.Join(name, values);
+                continue;
+            }
+
+            var sent = joinsValues ? values : Separate(name, values);
+            foreach (
+                var text in joinsValues || HeaderSyntax.StaysJoined(name, sent)
+                    ? new StringValues(HeaderSyntax.Join(name, values))
+                    : sent
+            )
+            {
+                var value = HeaderSyntax.Trim(text);
                 yield return HeaderSyntax.IsName(name) && HeaderSyntax.IsValue(value)
                     ? (name, value)
                     : throw new FormatException("A header contains a character that is not allowed.");
             }
         }
     }
+
+    /// <summary>Restores the client's values, unless a filter or a route has replaced their joined form.</summary>
+    private StringValues Separate(string name, StringValues values) =>
+        RepeatedHeaders?.TryGetValue(name, out var given) == true
+        && values is [var first, ..]
+        && first == HeaderSyntax.Join(name, given)
+            ? StringValues.Concat(given, values.ToArray()[1..])
+            : values;
 }

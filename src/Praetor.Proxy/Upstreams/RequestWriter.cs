@@ -34,7 +34,7 @@ internal sealed class RequestWriter(OutgoingRequest request, PipeWriter output)
 
         WriteLine(request.Method, " ", request.Target, " HTTP/1.1");
         WriteLine("Host: ", request.Authority);
-        foreach (var (name, value) in request.ForwardedHeaders())
+        foreach (var (name, value) in request.ForwardedHeaders(joinsValues: true))
         {
             WriteLine(name, ": ", value);
         }

@@ -8,16 +8,27 @@ namespace Praetor.Proxy.Upstreams.Http2;
 /// Dials one HTTP/2 connection, and moves bytes between its socket and its session. Any thread may use the session
 /// while it holds <see cref="Gate"/>.
 /// </summary>
-internal sealed class Http2Connection(Host host, TimeProvider time)
+internal sealed class Http2Connection
 {
     private const int SendBufferLength = 64 * 1024;
 
     private static readonly TimeSpan IdleCheckInterval = TimeSpan.FromSeconds(5);
 
+    private readonly Host _host;
+    private readonly TimeProvider _time;
+
+    /// <param name="waiting">The requests that the connection takes whenever it gets room.</param>
+    public Http2Connection(Host host, WaitingRequests waiting, TimeProvider time)
+    {
+        _host = host;
+        _time = time;
+        Session = new Http2Session(time) { OfferRoom = () => waiting.MoveTo(this) };
+    }
+
     /// <summary>Guards the session and its streams. Their tasks never continue on the thread that holds it.</summary>
     public Lock Gate { get; } = new();
 
-    public Http2Session Session { get; } = new(time);
+    public Http2Session Session { get; }
 
     /// <summary>
     /// Runs until the connection has ended, and all its streams have closed. It throws only for a bug.
@@ -26,14 +37,9 @@ internal sealed class Http2Connection(Host host, TimeProvider time)
     {
         try
         {
-            using var transport = await host.Cluster.Dialer.DialAsync(host.Address, stopping);
+            using var transport = await _host.Cluster.Dialer.DialAsync(_host.Address, stopping);
             await using var stop = stopping.Register(transport.Abort);
-            await using var idle = time.CreateTimer(
-                _ => CloseIfIdle(transport),
-                null,
-                IdleCheckInterval,
-                IdleCheckInterval
-            );
+            await using var idle = _time.CreateTimer(_ => Tick(transport), null, IdleCheckInterval, IdleCheckInterval);
             await Task.WhenAll(SendAsync(transport), ReceiveAsync(transport));
         }
         catch (Exception unreachable) when (Connection.HasEnded(unreachable))
@@ -46,10 +52,11 @@ internal sealed class Http2Connection(Host host, TimeProvider time)
         }
     }
 
-    private void CloseIfIdle(Connection transport)
+    private void Tick(Connection transport)
     {
         lock (Gate)
         {
+            Session.UseRemainingCredit();
             if (Session.IdleTime <= UpstreamClient.IdleTimeMax - IdleCheckInterval)
             {
                 return;
@@ -109,6 +116,7 @@ internal sealed class Http2Connection(Host host, TimeProvider time)
             lock (Gate)
             {
                 count = Session.Output.MoveTo(buffer);
+                Session.OfferRoom?.Invoke();
             }
 
             if (count > 0)

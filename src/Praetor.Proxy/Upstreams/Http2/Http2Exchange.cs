@@ -67,7 +67,8 @@ internal sealed class Http2Exchange(OutgoingRequest request, Host host, Http2Poo
 
         lock (Current.Gate)
         {
-            _buffer = ArrayPool<byte>.Shared.Rent(Math.Min(_stream.Body.Length, Http1Connection.BufferLength));
+            var lengthMax = request.Charge?.BufferLength ?? Http1Connection.BufferLength;
+            _buffer = ArrayPool<byte>.Shared.Rent(Math.Min(_stream.Body.Length, lengthMax));
             return _buffer.AsMemory(0, Current.Session.TakeBody(_stream, _buffer));
         }
     }
@@ -123,7 +124,7 @@ internal sealed class Http2Exchange(OutgoingRequest request, Host host, Http2Poo
             headers.Add("content-length", length.ToString(CultureInfo.InvariantCulture));
         }
 
-        foreach (var (name, value) in request.ForwardedHeaders())
+        foreach (var (name, value) in request.ForwardedHeaders(joinsValues: false))
         {
             headers.Add(name, value);
         }
@@ -133,17 +134,7 @@ internal sealed class Http2Exchange(OutgoingRequest request, Host host, Http2Poo
     {
         try
         {
-            await StreamCopy.RunAsync(body, WriteAsync, flush: null, cancellationToken);
-            using var trailers = new HeaderBlock();
-            foreach (var (name, value) in request.ForwardedTrailers())
-            {
-                trailers.Add(name, value);
-            }
-
-            lock (Current.Gate)
-            {
-                Current.Session.EndRequest(_stream, trailers.ListSize > 0 ? trailers : null);
-            }
+            await new Http2Upload(request, body, Current, _stream).RunAsync(cancellationToken);
         }
         catch (Exception failure) when (Connection.HasEnded(failure) || failure is FormatException)
         {

@@ -9,6 +9,12 @@ namespace Praetor.Proxy.Upstreams.Http2;
 /// </summary>
 internal sealed class Http2Output
 {
+    /// <summary>
+    /// A write is not split into frames with fewer bytes, but waits for more credit. Tomcat counts smaller frames as an
+    /// attack. It also returns credit in the sizes of the frames, so one small frame would cause many more.
+    /// </summary>
+    public const int SplitLengthMin = 1024;
+
     // Uploads wait while this much is queued, so that a new request is not far behind them.
     private const int UploadBacklogMax = 128 * 1024;
 
@@ -34,6 +40,9 @@ internal sealed class Http2Output
 
     /// <summary>How many bytes of all uploads together the upstream allows.</summary>
     public long Window { get; private set; } = Http2Stream.DefaultWindow;
+
+    /// <summary>The window with which a stream begins. A small window allows small frames.</summary>
+    public long FirstStreamWindow { get; set; } = Http2Stream.DefaultWindow;
 
     public bool IsEmpty => _bytes.Length == 0;
 
@@ -119,6 +128,17 @@ internal sealed class Http2Output
         ContinueUploads();
     }
 
+    /// <summary>Sends as much of the streams' unsent bytes as is allowed, even in small frames.</summary>
+    public void UploadSmallFrames(IEnumerable<Http2Stream> streams)
+    {
+        foreach (var stream in streams)
+        {
+            Enqueue(stream);
+        }
+
+        ContinueUploads(splitLengthMin: 1);
+    }
+
     private void Enqueue(Http2Stream stream)
     {
         if (!stream.IsQueued && !stream.Unsent.IsEmpty)
@@ -128,28 +148,50 @@ internal sealed class Http2Output
         }
     }
 
-    private void ContinueUploads()
+    private void ContinueUploads(int splitLengthMin = SplitLengthMin)
     {
-        while (Window > 0 && _bytes.Length < UploadBacklogMax && _uploads.TryDequeue(out var stream))
+        while (_bytes.Length < UploadBacklogMax && _uploads.TryPeek(out var stream))
         {
+            var length = stream.Unsent.Length;
+            if (Window < Math.Min(length, splitLengthMin))
+            {
+                return;
+            }
+
+            _uploads.Dequeue();
             stream.IsQueued = false;
-            var allowed = Math.Min(Frame.PayloadLengthMax, Math.Min(Window, stream.SendWindow));
-            var count = (int)Math.Clamp(allowed, 0, stream.Unsent.Length);
-            if (count == 0)
+            if (
+                length > 0
+                && stream.SendWindow >= Math.Min(length, Math.Clamp(FirstStreamWindow / 4, 1, splitLengthMin))
+            )
             {
-                continue;
+                AppendData(
+                    stream,
+                    (int)Math.Min(Math.Min(length, Frame.PayloadLengthMax), Math.Min(Window, stream.SendWindow))
+                );
+                Enqueue(stream);
             }
+        }
+    }
 
-            Append(new Frame(FrameType.Data, FrameFlags.None, stream.Id, stream.Unsent.Span[..count]));
-            Window -= count;
-            stream.SendWindow -= count;
-            stream.Unsent = stream.Unsent[count..];
-            if (stream.Unsent.IsEmpty)
-            {
-                stream.EndWrite();
-            }
+    private void AppendData(Http2Stream stream, int count)
+    {
+        // A full frame leaves enough for the next frame, unless that frame ends the stream.
+        var rest = stream.Unsent.Length - count;
+        if (rest is > 0 and < SplitLengthMin && count == Frame.PayloadLengthMax && !stream.EndsAfterUnsent)
+        {
+            count -= SplitLengthMin - rest;
+        }
 
-            Enqueue(stream);
+        stream.HasSentEnd = rest == 0 && stream.EndsAfterUnsent;
+        var flags = stream.HasSentEnd ? FrameFlags.EndStream : FrameFlags.None;
+        Append(new Frame(FrameType.Data, flags, stream.Id, stream.Unsent.Span[..count]));
+        Window -= count;
+        stream.SendWindow -= count;
+        stream.Unsent = stream.Unsent[count..];
+        if (stream.Unsent.IsEmpty)
+        {
+            stream.EndWrite();
         }
     }
 }

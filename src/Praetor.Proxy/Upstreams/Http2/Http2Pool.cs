@@ -5,113 +5,115 @@ namespace Praetor.Proxy.Upstreams.Http2;
 
 /// <summary>
 /// Owns the HTTP/2 connections of one proxy. A request takes the oldest connection that accepts a stream. If there is
-/// none, all requests for that host wait for one dial, and share its failure. Any thread may call it.
+/// none, the requests for that host wait for the first connection that gets room. The pool meanwhile dials one
+/// connection at a time, and the waiting requests share its failure. Any thread may call it.
 /// </summary>
 /// <remarks>As in <see cref="Http1Pool"/>, the key is the <see cref="Host"/> and not its address.</remarks>
 internal sealed class Http2Pool(ProxyLog log, TimeProvider time) : IDisposable
 {
-    // A host may leave a new connection unanswered, while an older connection accepts streams again.
-    private static readonly TimeSpan ChoiceInterval = TimeSpan.FromMilliseconds(100);
-
     // Never disposed. It has no timer or wait handle, and the connections use its token until they have ended.
 #pragma warning disable CA2213
     private readonly CancellationTokenSource _stopping = new();
 #pragma warning restore CA2213
 
-    // Guards _connections. A thread may take the lock of a connection while it holds this one, but not the reverse.
+    // Guards _hosts and its values. A thread may take the lock of a connection while it holds this one, but not the
+    // reverse.
     private readonly Lock _gate = new();
-    private readonly Dictionary<Host, List<Http2Connection>> _connections = [];
+    private readonly Dictionary<Host, HostConnections> _hosts = [];
 
     /// <summary>Opens a stream, and returns its connection.</summary>
     /// <exception cref="DialException">The host cannot be reached.</exception>
     /// <exception cref="RefusedStreamException">A new connection accepts no stream.</exception>
     /// <exception cref="IOException">A new connection has ended before the host sent its settings.</exception>
     /// <exception cref="FormatException">The headers exceed the host's limit.</exception>
-    public async ValueTask<Http2Connection> OpenAsync(
+    public ValueTask<Http2Connection> OpenAsync(
         Host host,
         Http2Stream stream,
         Http2RequestHead head,
         CancellationToken cancellationToken
     )
     {
-        while (true)
+        HostConnections? known;
+        Task<Http2Connection> opened;
+        bool mustDial;
+        lock (_gate)
         {
-            var (connection, choice) = Choose(host, stream, head);
-            if (choice == Choice.Opened)
+            if (!_hosts.TryGetValue(host, out known))
             {
-                return connection;
+                _hosts[host] = known = new();
             }
 
-            if (choice == Choice.MustDial)
+            // While other requests wait, no connection has room.
+            if (!known.Waiting.HasAny && known.TryOpen(stream, head) is { } connection)
             {
-                _ = RunAsync(host, connection);
+                return new(connection);
             }
 
-            await connection
-                .Session.Greeted.WaitAsync(ChoiceInterval, time, cancellationToken)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            lock (connection.Gate)
+            var isFirst = !known.Waiting.HasAny;
+            opened = known.Waiting.WaitAsync(stream, head, cancellationToken);
+            if (isFirst)
             {
-                // The caller must reset a stream that has been opened, even if its request is cancelled.
-                if (connection.Session.EndWait(stream))
-                {
-                    return connection;
-                }
-
-                cancellationToken.ThrowIfCancellationRequested();
-                if (connection.Session.TryOpen(stream, head))
-                {
-                    return connection;
-                }
-
-                // The request dials again only if other requests have filled the connection, so the loop ends.
-                if (connection.Session is { Greeted.IsCompleted: true, WasUsed: false })
-                {
-                    connection.Session.Retire();
-                    throw connection.Session.Failure ?? new RefusedStreamException();
-                }
+                // A connection that has got room since the search has found the queue empty.
+                known.Open.ForEach(known.Serve);
             }
+
+            mustDial = !known.IsDialing && known.Waiting.HasAny;
+            known.IsDialing |= mustDial;
+            ForgetIfUnusedLocked(host, known);
         }
+
+        if (mustDial)
+        {
+            _ = DialAsync(host, known);
+        }
+
+        return new(opened);
     }
 
     public void Dispose() => _stopping.Cancel();
 
-    private (Http2Connection, Choice) Choose(Host host, Http2Stream stream, Http2RequestHead head)
+    /// <summary>
+    /// Opens one connection after another, until no request waits. Each connection either takes a request or fails all
+    /// requests, so the loop ends. No request awaits this task, because any request may be cancelled.
+    /// </summary>
+    private async Task DialAsync(Host host, HostConnections known)
+    {
+        while (AddConnection(host, known) is { } connection)
+        {
+            _ = RunAsync(host, known, connection);
+            await connection.Session.Greeted;
+            lock (connection.Gate)
+            {
+                known.Waiting.MoveTo(connection);
+                if (connection.Session is { WasUsed: false, HasRoom: false })
+                {
+                    connection.Session.Retire();
+                    known.Waiting.FailAll(connection.Session.Failure ?? new RefusedStreamException());
+                }
+            }
+        }
+    }
+
+    /// <summary>Returns null if no request waits.</summary>
+    private Http2Connection? AddConnection(Host host, HostConnections known)
     {
         lock (_gate)
         {
-            if (!_connections.TryGetValue(host, out var connections))
+            if (!known.Waiting.HasAny)
             {
-                _connections[host] = connections = [];
+                known.IsDialing = false;
+                ForgetIfUnusedLocked(host, known);
+                return null;
             }
 
-            foreach (var connection in connections)
-            {
-                lock (connection.Gate)
-                {
-                    if (connection.Session.TryOpen(stream, head))
-                    {
-                        return (connection, Choice.Opened);
-                    }
-
-                    // Only the newest connection can be in this state.
-                    if (!connection.Session.Greeted.IsCompleted)
-                    {
-                        connection.Session.BeginWait(stream, head);
-                        return (connection, Choice.MustWait);
-                    }
-                }
-            }
-
-            var added = new Http2Connection(host, time);
-            added.Session.BeginWait(stream, head);
-            connections.Add(added);
-            return (added, Choice.MustDial);
+            var connection = new Http2Connection(host, known.Waiting, time);
+            known.Open.Add(connection);
+            return connection;
         }
     }
 
     /// <summary>No request awaits this task, because a connection outlives the request that has dialed it.</summary>
-    private async Task RunAsync(Host host, Http2Connection connection)
+    private async Task RunAsync(Host host, HostConnections known, Http2Connection connection)
     {
         try
         {
@@ -125,17 +127,51 @@ internal sealed class Http2Pool(ProxyLog log, TimeProvider time) : IDisposable
 
         lock (_gate)
         {
-            if (_connections[host].Remove(connection) && _connections[host].Count == 0)
-            {
-                _connections.Remove(host);
-            }
+            known.Open.Remove(connection);
+            ForgetIfUnusedLocked(host, known);
         }
     }
 
-    private enum Choice
+    private void ForgetIfUnusedLocked(Host host, HostConnections known)
     {
-        Opened,
-        MustWait,
-        MustDial,
+        if (known is { IsDialing: false, Open: [] })
+        {
+            _hosts.Remove(host);
+        }
+    }
+
+    private sealed class HostConnections
+    {
+        /// <summary>The oldest connection comes first.</summary>
+        public List<Http2Connection> Open { get; } = [];
+
+        public WaitingRequests Waiting { get; } = new();
+
+        public bool IsDialing { get; set; }
+
+        /// <summary>Returns null if no connection has room.</summary>
+        public Http2Connection? TryOpen(Http2Stream stream, Http2RequestHead head)
+        {
+            foreach (var connection in Open)
+            {
+                lock (connection.Gate)
+                {
+                    if (connection.Session.TryOpen(stream, head))
+                    {
+                        return connection;
+                    }
+                }
+            }
+
+            return null;
+        }
+
+        public void Serve(Http2Connection connection)
+        {
+            lock (connection.Gate)
+            {
+                Waiting.MoveTo(connection);
+            }
+        }
     }
 }

@@ -83,6 +83,7 @@ internal sealed partial class Http2Session
                 break;
             case FrameType.WindowUpdate when frame.StreamId == 0:
                 Output.AddCredit(frame.GetNumber(0));
+                OfferRoom?.Invoke();
                 break;
             case FrameType.WindowUpdate when stream is not null:
                 AddCredit(stream, frame.GetNumber(0));
@@ -172,8 +173,8 @@ internal sealed partial class Http2Session
     {
         var failure =
             errorCode == RefusedStream && stream.Status == 0
-                ? new RefusedStreamException()
-                : new IOException($"it reset the HTTP/2 stream with the error code {errorCode}");
+                ? (IOException)new RefusedStreamException()
+                : new ResetStreamException(errorCode);
 
         // Kestrel keeps a stream whose request has not ended for five seconds, and closes the connection if it has too
         // many. Section 5.4.2 forbids a reset in reply to a reset, to prevent loops. This stream is forgotten, so no
@@ -206,6 +207,7 @@ internal sealed partial class Http2Session
             }
         }
 
+        Output.FirstStreamWindow = _firstSendWindow;
         foreach (var stream in _streams.Values)
         {
             AddCredit(stream, _firstSendWindow - windowBefore);
@@ -215,20 +217,9 @@ internal sealed partial class Http2Session
         {
             _pingedAt = _time.GetTimestamp();
             Output.Append(new Frame(FrameType.Ping, FrameFlags.None, 0, stackalloc byte[PingLength]));
-            OpenWaitingStreams();
         }
-    }
 
-    private void OpenWaitingStreams()
-    {
-        foreach (var (stream, head) in _waiting)
-        {
-            // Any other request gets its exception when it calls TryOpen itself.
-            if (head.Headers.ListSize <= _headerListSizeMax && (_allowsWebSockets || !head.IsWebSocket))
-            {
-                TryOpen(stream, head);
-            }
-        }
+        OfferRoom?.Invoke();
     }
 
     private void AddCredit(Http2Stream stream, long bytes)

@@ -12,7 +12,6 @@ internal sealed partial class Http2Session
 
     private readonly TimeProvider _time;
     private readonly Dictionary<int, Http2Stream> _streams = [];
-    private readonly Dictionary<Http2Stream, Http2RequestHead> _waiting = [];
     private readonly TaskCompletionSource _greeted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _nextId = 1;
     private long _usedAt;
@@ -29,6 +28,12 @@ internal sealed partial class Http2Session
 
     public Http2Output Output { get; } = new();
 
+    /// <summary>
+    /// Called when the connection may have got room for a stream, and may call <see cref="TryOpen"/>. A GOAWAY that
+    /// follows the upstream's settings therefore cannot overtake a waiting request.
+    /// </summary>
+    public Action? OfferRoom { get; init; }
+
     /// <summary>Completes when the upstream's settings have arrived, or at a <see cref="Failure"/>.</summary>
     public Task Greeted => _greeted.Task;
 
@@ -44,15 +49,18 @@ internal sealed partial class Http2Session
     /// <summary>How long the connection has had no stream.</summary>
     public TimeSpan IdleTime => _streams.Count > 0 ? TimeSpan.Zero : _time.GetElapsedTime(_usedAt);
 
+    /// <summary>Whether the connection accepts another stream now.</summary>
+    public bool HasRoom => Greeted.IsCompleted && !_isRetired && !IsStalled && _streams.Count < _streamsMax;
+
     // An upload on a new stream would wait behind the stalled ones, perhaps for ever.
-    private bool IsStalled => Output.Window <= 0 || Output.IsBackedUp;
+    private bool IsStalled => Output.Window < Http2Output.SplitLengthMin || Output.IsBackedUp;
 
     /// <summary>Queues the headers of a request. Returns false if the request needs another connection.</summary>
     /// <exception cref="FormatException">The headers exceed the upstream's limit.</exception>
     /// <exception cref="IOException">The request is a WebSocket, which the upstream does not support.</exception>
     public bool TryOpen(Http2Stream stream, Http2RequestHead head)
     {
-        if (!Greeted.IsCompleted || _isRetired || IsStalled || _streams.Count >= _streamsMax)
+        if (!HasRoom)
         {
             return false;
         }
@@ -72,29 +80,24 @@ internal sealed partial class Http2Session
         return true;
     }
 
-    /// <summary>
-    /// Lets a request open its stream as soon as the upstream's settings arrive, if they allow it. A GOAWAY that
-    /// follows them cannot overtake the request then. The headers must stay valid until <see cref="EndWait"/>.
-    /// </summary>
-    public void BeginWait(Http2Stream stream, Http2RequestHead head) => _waiting.Add(stream, head);
-
-    /// <summary>Returns whether the stream has been opened since <see cref="BeginWait"/>.</summary>
-    public bool EndWait(Http2Stream stream)
-    {
-        _waiting.Remove(stream);
-        return stream.Id != 0;
-    }
-
     /// <summary>Sends a part of the request body. The bytes must stay valid until the task completes.</summary>
+    /// <param name="endsStream">Whether the request ends with these bytes, of which there must be at least one.</param>
     /// <exception cref="IOException">The stream has closed.</exception>
-    public Task WriteAsync(Http2Stream stream, ReadOnlyMemory<byte> bytes)
+    public Task WriteAsync(Http2Stream stream, ReadOnlyMemory<byte> bytes, bool endsStream = false)
     {
         stream.Unsent = stream.IsClosed ? throw new IOException("the stream was closed") : bytes;
+        stream.EndsAfterUnsent = endsStream;
         Output.Upload(stream);
         return stream.Unsent.IsEmpty
             ? Task.CompletedTask
             : (stream.Written = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
     }
+
+    /// <summary>
+    /// Sends the bytes that wait only because their frame would be small. Call it every few seconds, because an upstream
+    /// may grant no further credit until a window is empty.
+    /// </summary>
+    public void UseRemainingCredit() => Output.UploadSmallFrames(_streams.Values);
 
     /// <summary>Ends the request after its last write, unless the stream has closed.</summary>
     /// <param name="trailers">Null if the request has none.</param>
@@ -146,12 +149,12 @@ internal sealed partial class Http2Session
     {
         Failure ??=
             _goAwayErrorCode == 0 ? failure : new IOException($"it sent GOAWAY with the error code {_goAwayErrorCode}");
+        Retire();
         foreach (var stream in _streams.Values)
         {
             Close(stream, Failure, sendsReset: false);
         }
 
-        Retire();
         _greeted.TrySetResult();
     }
 
@@ -193,6 +196,8 @@ internal sealed partial class Http2Session
                 Retire();
             }
         }
+
+        OfferRoom?.Invoke();
     }
 }
 

@@ -1,4 +1,4 @@
-using Praetor.Foundation.Limits;
+using Praetor.Proxy.Http;
 using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Upstreams.Http2;
@@ -7,8 +7,8 @@ namespace Praetor.Proxy.Upstreams.Http2;
 /// The state of one request and its response. The lock of its connection guards it. What has arrived stays readable
 /// after the stream has closed, so a reset cannot take an early response away.
 /// </summary>
-/// <param name="charge">The client's connection, which pays for the part of the response that it has not taken.</param>
-internal sealed class Http2Stream(ConnectionCharge? charge)
+/// <param name="charge">Pays for the part of the response that the client has not taken.</param>
+internal sealed class Http2Stream(RequestCharge? charge)
 {
     /// <summary>The first window of a stream and of a connection, in bytes (RFC 9113, section 6.9.2).</summary>
     public const int DefaultWindow = 65_535;
@@ -31,6 +31,9 @@ internal sealed class Http2Stream(ConnectionCharge? charge)
 
     /// <summary>The rest of the write that is in progress.</summary>
     public ReadOnlyMemory<byte> Unsent { get; set; }
+
+    /// <summary>Whether the request ends with the last byte of <see cref="Unsent"/>.</summary>
+    public bool EndsAfterUnsent { get; set; }
 
     /// <summary>Completes when <see cref="Unsent"/> is empty; null unless a write is waiting.</summary>
     public TaskCompletionSource? Written { get; set; }
@@ -153,7 +156,7 @@ internal sealed class Http2Stream(ConnectionCharge? charge)
         Body.Clear();
         if (_receiveWindow > DefaultWindow)
         {
-            charge?.EndPromise(_receiveWindow - DefaultWindow);
+            charge?.Connection.EndPromise(_receiveWindow - DefaultWindow);
         }
     }
 
@@ -161,7 +164,7 @@ internal sealed class Http2Stream(ConnectionCharge? charge)
     private int GrowWindow()
     {
         var growth = Math.Min(_receiveWindow, ReceiveWindowMax - _receiveWindow);
-        if (growth == 0 || charge?.TryPromise(growth) == false)
+        if (growth == 0 || charge?.Connection.TryPromise(growth) == false)
         {
             return 0;
         }

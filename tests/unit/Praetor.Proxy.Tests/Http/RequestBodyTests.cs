@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Limits;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Resources;
@@ -49,6 +50,35 @@ public sealed class RequestBodyTests
         await body.CopyToAsync(Stream.Null);
         clock.Advance(route.Timeout);
         Assert.True(call.Deadline.IsOver);
+    }
+
+    /// <summary>Bug: the copies of 200 concurrent uploads exhausted a small heap.</summary>
+    [Theory]
+    [InlineData(200_000, 10_000_000, true)]
+    [InlineData(200_000, 300_000, false)]
+    [InlineData(1_000, 7_000, true)]
+    public async Task Long_body_is_not_kept_for_a_resend_while_memory_is_tight(int length, long limit, bool isKept)
+    {
+        var (clock, chain) = (new TimerClock(), BuildChain());
+        var table = Assert.IsType<HttpTable>(chain.Http);
+        var route = Assert.IsType<RouteEntry>(
+            table.Routes?.Find(new("POST", "/", new HeaderDictionary { ["Host"] = "web" }))
+        );
+        var budget = new ConnectionBudget(() => limit, clock);
+        using var charge = budget.Open(static () => { });
+        charge.Add(limit / 4);
+
+        // The body does not read the connection.
+        using var call = new HttpCall(new DefaultHttpContext(), null!, chain, table, clock)
+        {
+            Charge = new(charge, budget),
+        };
+        using var source = new MemoryStream(new byte[length]);
+        await using var body = new RequestBody(source, call, route, RequestBody.RefusedByProxyLengthMax);
+
+        await body.CopyToAsync(Stream.Null);
+
+        Assert.Equal((isKept, false), (body.CanRewind, charge.IsClosed));
     }
 
     /// <summary>Bug: the proxy kept only one window of the body, although it reads ahead of the window.</summary>

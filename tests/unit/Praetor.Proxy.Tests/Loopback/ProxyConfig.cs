@@ -40,6 +40,9 @@ internal sealed class ProxyConfig
     /// <summary>The address of the authorization service in the recordings of <c>builtin/ext-authz</c>.</summary>
     public IPEndPoint? Authorizer { get; init; }
 
+    /// <summary>Takes the place of the <see cref="TestApplication"/> if it is not null.</summary>
+    public IPEndPoint? Upstream { get; init; }
+
     /// <summary>A sidecar for a TCP service, with default allow and no intentions.</summary>
     public static ProxyConfig TcpSidecar() => new("sidecar-no-upstreams");
 

@@ -25,6 +25,9 @@ internal sealed class TestClient : IDisposable
     /// <summary>The status line, the headers and the body of the last response.</summary>
     public string Response { get; private set; } = "";
 
+    /// <summary>The connection, for a test that speaks another protocol on it.</summary>
+    public Stream Stream => _stream;
+
     /// <summary>The TLS options of a client that accepts every server.</summary>
     /// <param name="certificate">Null for a client without a certificate.</param>
     public static SslClientAuthenticationOptions TlsWith(OwnCertificate? certificate, string serverName = "") =>

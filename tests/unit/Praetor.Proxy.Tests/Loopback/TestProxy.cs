@@ -32,7 +32,7 @@ internal sealed class TestProxy : IAsyncDisposable
     private readonly RunningProxy _proxy;
     private Task<Received>? _stopped;
 
-    private TestProxy(SslServerAuthenticationOptions? applicationTls, ActivitySource? spans)
+    private TestProxy(SslServerAuthenticationOptions? applicationTls, ActivitySource? spans, long? memoryMax)
     {
         Application = new TestApplication(applicationTls);
         _address = ReservePort();
@@ -41,7 +41,7 @@ internal sealed class TestProxy : IAsyncDisposable
 
         // A loop that fails logs its exception, which DisposeAsync reports.
         _loops = new Background(_log.CreateLogger<Background>(), static (_, _) => { });
-        _servers = new HttpServers(log, Clock);
+        _servers = memoryMax is { } bytes ? new(log, Clock) { Budget = new(() => bytes, Clock) } : new(log, Clock);
         _proxy = new RunningProxy(
             new IdleSource(),
             new ProxyServices(Clock, logger, Web, new AccessLogWriter(log)),
@@ -61,13 +61,15 @@ internal sealed class TestProxy : IAsyncDisposable
     /// <summary>Returns when the proxy listens.</summary>
     /// <param name="applicationTls">Null for an application without TLS.</param>
     /// <param name="spans">Null for a proxy without tracing.</param>
+    /// <param name="memoryMax">The bytes that the HTTP connections may hold; null for the usual limit.</param>
     public static async Task<TestProxy> StartAsync(
         ProxyConfig config,
         SslServerAuthenticationOptions? applicationTls = null,
-        ActivitySource? spans = null
+        ActivitySource? spans = null,
+        long? memoryMax = null
     )
     {
-        var proxy = new TestProxy(applicationTls, spans);
+        var proxy = new TestProxy(applicationTls, spans, memoryMax);
         Assert.Empty(proxy.Apply(config));
         var listening = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         proxy._log.Logged = () =>
@@ -86,7 +88,7 @@ internal sealed class TestProxy : IAsyncDisposable
     public List<string> Apply(ProxyConfig config) =>
         [
             .. from type in TypeUrls.All
-            let address = type == TypeUrls.Listeners ? _address : Application.Address
+            let address = type == TypeUrls.Listeners ? _address : config.Upstream ?? Application.Address
             from fault in _proxy.Tables.Apply(type, config.BuildResources(type, address), removed: [])
             select fault,
         ];
@@ -119,6 +121,11 @@ internal sealed class TestProxy : IAsyncDisposable
     /// <summary>Checks the cause of a rejection, which the client is not told. Stop the proxy first.</summary>
     public void AssertLogged(string cause) => Assert.Contains(cause, LogText(), StringComparison.Ordinal);
 
+    public string LogText() => string.Join('\n', _log.Lines.Select(static it => it.Text));
+
+    /// <summary>Asks the open connections to close after their requests, as a stopping proxy does.</summary>
+    public void RetireConnections() => _proxy.Connections.All.ToList().ForEach(static it => it.Retire());
+
     /// <summary>Closes all connections, and returns everything that has reached the application.</summary>
     public Task<Received> StopAsync() => _stopped ??= StopOnceAsync();
 
@@ -150,8 +157,6 @@ internal sealed class TestProxy : IAsyncDisposable
 
         return address;
     }
-
-    private string LogText() => string.Join('\n', _log.Lines.Select(static it => it.Text));
 
     private async Task<Received> StopOnceAsync()
     {

@@ -85,20 +85,18 @@ public sealed class Http2SessionTests
     [Fact]
     public void Request_that_waits_for_the_settings_is_ahead_of_a_graceful_shutdown()
     {
-        var session = new Http2Session(_clock);
-        var (waiting, cancelled) = (new Http2Stream(null), new Http2Stream(null));
+        var waiting = new Http2Stream(null);
         using var headers = new HeaderBlock();
         var head = new Http2RequestHead(headers, EndsStream: true, IsWebSocket: false);
-        session.BeginWait(waiting, head);
-        session.BeginWait(cancelled, head);
-        Assert.False(session.EndWait(cancelled));
+        Http2Session? session = null;
+        session = new Http2Session(_clock) { OfferRoom = () => session?.TryOpen(waiting, head) };
 
         session.Receive([
             .. Encode(FrameType.Settings, 0, []),
             .. Encode(FrameType.GoAway, 0, [127, 255, 255, 255, 0, 0, 0, 0]),
         ]);
 
-        Assert.Equal((true, false, 0), (session.EndWait(waiting), waiting.IsClosed, cancelled.Id));
+        Assert.Equal((1, false), (waiting.Id, waiting.IsClosed));
     }
 
     /// <summary>Bug: after Tomcat had kept the credit of unread bodies, every later upload hung.</summary>
@@ -109,21 +107,55 @@ public sealed class Http2SessionTests
         Assert.False(TryOpen(new(null)));
 
         // The upload still waits for the credit of its own stream, which does not concern other streams.
-        Receive(FrameType.WindowUpdate, 0, [0, 0, 0, 1]);
+        Receive(FrameType.WindowUpdate, 0, [0, 0, 4, 0]);
         Assert.True(TryOpen(new(null)));
     }
 
     [Fact]
     public void Uploads_take_turns_at_the_credit_of_the_connection()
     {
-        Assert.True(_session.WriteAsync(Open(), new byte[Window - 1]).IsCompleted);
+        var first = Open();
         var streams = new[] { Open(), Open() };
+        Assert.True(_session.WriteAsync(first, new byte[Window]).IsCompleted);
         Assert.All(streams, it => Assert.False(_session.WriteAsync(it, new byte[Window]).IsCompleted));
         TakeSent();
 
         Receive(FrameType.WindowUpdate, 0, [0, 1, 0, 0]);
 
         Assert.Equal([3, 5, 3, 5], TakeSent().Select(static it => it.StreamId));
+    }
+
+    /// <summary>Bug: each rest of a window became a tiny frame, until Tomcat closed the connection.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void Upload_waits_until_both_windows_allow_a_frame_of_useful_size(int scarceId)
+    {
+        _ = _session.WriteAsync(Open(), new byte[2 * Window]);
+        Receive(FrameType.WindowUpdate, 1 - scarceId, [0, 1, 0, 0]);
+        TakeSent();
+
+        Receive(FrameType.WindowUpdate, scarceId, [0, 0, 0, 3]);
+        Assert.Empty(TakeSent());
+        Receive(FrameType.WindowUpdate, scarceId, [0, 0, 4, 0]);
+        Assert.Equal([(FrameType.Data, 1, 1027)], TakeSent());
+
+        // An upstream may wait until the window is empty.
+        Receive(FrameType.WindowUpdate, scarceId, [0, 0, 0, 3]);
+        _session.UseRemainingCredit();
+        Assert.Equal([(FrameType.Data, 1, 3)], TakeSent());
+    }
+
+    [Theory]
+    [InlineData(false, 1024)]
+    [InlineData(true, 1)]
+    public void Only_the_last_frame_of_a_request_is_split_off_as_a_tiny_frame(bool endsStream, int lastLength)
+    {
+        var stream = Open();
+
+        Assert.True(_session.WriteAsync(stream, new byte[Frame.PayloadLengthMax + 1], endsStream).IsCompleted);
+
+        Assert.Equal((lastLength, endsStream), (TakeSent()[^1].Length, stream.HasSentEnd));
     }
 
     [Fact]
@@ -171,8 +203,9 @@ public sealed class Http2SessionTests
     [Fact]
     public void Client_is_charged_for_a_response_until_it_has_taken_it()
     {
-        using var charge = new ConnectionBudget(static () => long.MaxValue, _clock).Open(static () => { });
-        var stream = new Http2Stream(charge);
+        var budget = new ConnectionBudget(static () => long.MaxValue, _clock);
+        using var charge = budget.Open(static () => { });
+        var stream = new Http2Stream(new(charge, budget));
         Assert.True(TryOpen(stream));
         Receive(FrameType.Headers, 1, [Status200], FrameFlags.EndHeaders);
 

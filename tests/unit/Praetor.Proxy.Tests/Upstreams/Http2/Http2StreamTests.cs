@@ -17,7 +17,7 @@ public sealed class Http2StreamTests
     {
         using var charge = _budget.Open(static () => { });
 
-        var growths = Enumerable.Range(0, 30).Select(_ => ReadQuickly(new Http2Stream(charge))).ToList();
+        var growths = Enumerable.Range(0, 30).Select(_ => ReadQuickly(new Http2Stream(new(charge, _budget)))).ToList();
 
         Assert.InRange(growths.Sum(), Budget / 16, Budget / 8);
         Assert.DoesNotContain(0, growths.Take(8));
@@ -27,13 +27,13 @@ public sealed class Http2StreamTests
     public void Finished_response_leaves_its_growth_to_later_responses()
     {
         using var charge = _budget.Open(static () => { });
-        var first = new Http2Stream(charge);
+        var first = new Http2Stream(new(charge, _budget));
         var growth = ReadQuickly(first);
 
         first.Close(failure: null);
         first.Release();
 
-        Assert.Equal(growth, ReadQuickly(new Http2Stream(charge)));
+        Assert.Equal(growth, ReadQuickly(new Http2Stream(new(charge, _budget))));
     }
 
     /// <summary>Takes several windows of a response without delay, and returns the growth of the window.</summary>
