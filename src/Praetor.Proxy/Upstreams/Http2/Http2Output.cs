@@ -153,32 +153,33 @@ internal sealed class Http2Output
         while (_bytes.Length < UploadBacklogMax && _uploads.TryPeek(out var stream))
         {
             var length = stream.Unsent.Length;
-            if (Window < Math.Min(length, splitLengthMin))
+            if (Window < ChooseCreditMin(length, splitLengthMin))
             {
                 return;
             }
 
             _uploads.Dequeue();
             stream.IsQueued = false;
-            if (
-                length > 0
-                && stream.SendWindow >= Math.Min(length, Math.Clamp(FirstStreamWindow / 4, 1, splitLengthMin))
-            )
+            var streamSplitLengthMin = (int)Math.Clamp(FirstStreamWindow / 4, 1, splitLengthMin);
+            if (length > 0 && stream.SendWindow >= ChooseCreditMin(length, streamSplitLengthMin))
             {
-                AppendData(
-                    stream,
-                    (int)Math.Min(Math.Min(length, Frame.PayloadLengthMax), Math.Min(Window, stream.SendWindow))
-                );
+                var credit = Math.Min(Window, stream.SendWindow);
+                AppendData(stream, (int)Math.Min(Math.Min(length, Frame.PayloadLengthMax), credit));
                 Enqueue(stream);
             }
         }
     }
 
+    /// <summary>A write that is too short for two frames waits until it fits into one frame.</summary>
+    private static int ChooseCreditMin(int length, int splitLengthMin) =>
+        length < 2 * splitLengthMin ? length : splitLengthMin;
+
     private void AppendData(Http2Stream stream, int count)
     {
-        // A full frame leaves enough for the next frame, unless that frame ends the stream.
+        // Leave enough for the next frame, unless that frame ends the stream. For example, a write of 64 KiB is one
+        // byte longer than the default window.
         var rest = stream.Unsent.Length - count;
-        if (rest is > 0 and < SplitLengthMin && count == Frame.PayloadLengthMax && !stream.EndsAfterUnsent)
+        if (rest is > 0 and < SplitLengthMin && stream.Unsent.Length >= 2 * SplitLengthMin && !stream.EndsAfterUnsent)
         {
             count -= SplitLengthMin - rest;
         }

@@ -91,13 +91,13 @@ public sealed class RequestBodyTests
         await using var proxy = await TestProxy.StartAsync(new ProxyConfig("public-listener-http2"));
         var uploads = 0;
 
-        // The application responds at each empty line. The preface has one, and so has the end of the first window.
+        // The application responds at each empty line. The preface has one, and another is near the end of the window.
         proxy.Application.Respond = received =>
             received.StartsWith("PRI", StringComparison.Ordinal) ? Settings
             : !received.Contains("xxxx", StringComparison.Ordinal) ? ""
             : Interlocked.Increment(ref uploads) == 1 ? GoAway
             : Status200;
-        var body = "\r\n\r\n\r\n\r\n\r\n\r\n".PadLeft(65_535, 'x').PadRight(100_000, 'x');
+        var body = "\r\n\r\n\r\n\r\n\r\n\r\n".PadLeft(64_000, 'x').PadRight(100_000, 'x');
         var client = await proxy.ConnectAsAsync("api");
 
         var status = await client.SendAsync($"POST / HTTP/1.1\r\nHost: web\r\nContent-Length: 100000\r\n\r\n{body}");

@@ -103,7 +103,7 @@ public sealed class Http2SessionTests
     [Fact]
     public void Connection_without_credit_gets_no_new_stream()
     {
-        Assert.False(_session.WriteAsync(Open(), new byte[Window + 1]).IsCompleted);
+        Assert.False(_session.WriteAsync(Open(), new byte[2 * Window]).IsCompleted);
         Assert.False(TryOpen(new(null)));
 
         // The upload still waits for the credit of its own stream, which does not concern other streams.
@@ -156,6 +156,18 @@ public sealed class Http2SessionTests
         Assert.True(_session.WriteAsync(stream, new byte[Frame.PayloadLengthMax + 1], endsStream).IsCompleted);
 
         Assert.Equal((lastLength, endsStream), (TakeSent()[^1].Length, stream.HasSentEnd));
+    }
+
+    [Fact]
+    public void Write_that_barely_exceeds_the_window_leaves_no_tiny_frame()
+    {
+        _ = _session.WriteAsync(Open(), new byte[Window + 1]);
+        TakeSent();
+
+        Receive(FrameType.WindowUpdate, 0, [0, 1, 0, 0]);
+        Receive(FrameType.WindowUpdate, 1, [0, 1, 0, 0]);
+
+        Assert.Equal([(FrameType.Data, 1, 1024)], TakeSent());
     }
 
     [Fact]
