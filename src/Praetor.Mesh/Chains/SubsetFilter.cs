@@ -1,4 +1,3 @@
-using Praetor.Foundation.Filters;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Mesh.Chains;
@@ -14,10 +13,4 @@ public static class SubsetFilter
         string.IsNullOrWhiteSpace(filter)
             ? filter
             : $"Service.Kind == \"{ServiceKinds.TerminatingGateway}\" or {filter}";
-
-    /// <summary>Returns the reason why a query for instances would reject the filter, or null.</summary>
-    public static string? Validate(string filter) =>
-        RecordFilter.TryRead<CheckServiceNode>(filter, CancellationToken.None, out _, out var error)
-            ? null
-            : $"{error.Reason}. Use the fields of /v1/health/service, such as Service.Meta.version";
 }

@@ -3,7 +3,9 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Google.Protobuf;
+using Praetor.Foundation.Filters;
 using Praetor.Mesh.Chains;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
@@ -71,9 +73,15 @@ internal sealed class EntryParts(RenderContext context)
             .. One("LoadBalancer", resolver.LoadBalancer, Render),
             .. resolver
                 .Subsets?.OrderBy(static it => it.Key, StringComparer.Ordinal)
-                .Select(static it => Rule($"Subsets[{it.Key}].Filter", () => SubsetFilter.Validate(it.Value.Filter)))
+                .Select(static it => Rule($"Subsets[{it.Key}].Filter", () => ValidateFilter(it.Value.Filter)))
                 ?? [],
         ];
+
+    /// <summary>Reads the filter as the query for a subset's instances does.</summary>
+    private static string? ValidateFilter(string filter) =>
+        RecordFilter.TryRead<CheckServiceNode>(filter, CancellationToken.None, out _, out var error)
+            ? null
+            : $"{error.Reason}. Use the fields of /v1/health/service, such as Service.Meta.version";
 
     private static void Render(LoadBalancer balancer) =>
         EnvoyRules.Checked(
