@@ -16,14 +16,15 @@ internal sealed class SecretUpdates(Subscription subscription, RejectedSecrets r
     public Update? TakeDue(IReadOnlyDictionary<string, XdsResource> secrets, bool isPartial, Func<string> nextNonce)
     {
         var offer = (IsSentWhenEmpty: false, IsPartial: isPartial);
-        var due = subscription.TakeDue(
-            secrets,
-            removes: false,
-            kept: null,
-            offer,
-            nextNonce,
-            it => rejected.Contains(it.Name) || MustWait(it)
-        );
+        var waiting = new List<XdsResource>();
+        var due = subscription.TakeDue(secrets, removes: false, kept: null, offer, nextNonce, IsHeldBack);
+        if (due is null && waiting.Count > 0)
+        {
+            // Only the new peers wait. A removed peer or a new root certificate must not depend on the listeners.
+            var narrowed = waiting.ToDictionary(static it => it.Name, WithoutNewPeers, StringComparer.Ordinal);
+            due = subscription.TakeDue(narrowed, removes: false, kept: null, offer, nextNonce);
+        }
+
         if (due is not null || rejected.Reason is null)
         {
             return due;
@@ -37,7 +38,27 @@ internal sealed class SecretUpdates(Subscription subscription, RejectedSecrets r
 
         var alone = new Dictionary<string, XdsResource> { [again.Name] = again };
         return subscription.TakeDue(alone, removes: false, kept: null, offer, nextNonce);
+
+        bool IsHeldBack(XdsResource secret)
+        {
+            if (rejected.Contains(secret.Name))
+            {
+                return true;
+            }
+
+            if (!MustWait(secret))
+            {
+                return false;
+            }
+
+            waiting.Add(secret);
+            return true;
+        }
     }
+
+    // Only a secret with a trust has peers in its version, and only such a secret waits.
+    private XdsResource WithoutNewPeers(XdsResource secret) =>
+        secret.Trust!.WithoutNewPeers(secret, SecretVersion.Parse(subscription.FindVersion(secret.Name) ?? ""));
 
     /// <summary>A rejected secret does not wait, because Envoy rejects its listeners until it is replaced.</summary>
     private bool MustWait(XdsResource secret) =>

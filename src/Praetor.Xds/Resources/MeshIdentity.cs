@@ -71,7 +71,8 @@ internal sealed record MeshIdentity(
         contexts.VerifyClients(
             common,
             new InboundRootsSecret(callee.Service, callee.Peers),
-            SecretContent.FromRoots(Roots, callee.Peers)
+            SecretContent.FromRoots(Roots, callee.Peers),
+            areRequired: true
         );
 
         return Accepting(common, protocol, requiresCertificate: true);
@@ -117,7 +118,7 @@ internal sealed record MeshIdentity(
     {
         var contexts = new TlsContexts(Form, resources);
         var common = Present(contexts, parameters);
-        contexts.VerifyClients(common, new RootsSecret(), SecretContent.FromRoots(Roots.Pem));
+        contexts.VerifyClients(common, new RootsSecret(), SecretContent.FromRoots(Roots.Pem), areRequired: false);
         return common;
     }
 

@@ -4,6 +4,7 @@ using Envoy.Config.Route.V3;
 using Google.Protobuf;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Graph;
+using Praetor.Xds.Secrets;
 using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Resources;
@@ -57,7 +58,7 @@ internal sealed record XdsResource
 
     public string Name => Message.Name;
 
-    /// <summary>The SHA-256 of its bytes, in hex. For a secret, see <see cref="Xds.Secrets.SecretVersion"/>.</summary>
+    /// <summary>The SHA-256 of its bytes, in hex. For a secret, see <see cref="SecretVersion"/>.</summary>
     public string Version => Message.Version;
 
     /// <summary>
@@ -73,6 +74,9 @@ internal sealed record XdsResource
 
     /// <summary>What a sidecar's public listener was rendered from. Null for any other resource.</summary>
     public PublicListenerInputs? Inputs { get; init; }
+
+    /// <summary>What the root certificates for a service's clients were rendered from. Null for any other resource.</summary>
+    public InboundTrust? Trust { get; init; }
 
     /// <summary>
     /// Whether this is a placeholder for a resource that is not known yet. It never replaces a resource that the proxy

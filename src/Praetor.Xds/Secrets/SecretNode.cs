@@ -80,8 +80,15 @@ internal sealed record InboundRootsSecret(string Service, TrustedPeers Peers) : 
 {
     protected override XdsResource? Render(RenderContext context)
     {
-        var secret = base.Render(context);
-        return secret?.WithVersion(SecretVersion.Create(secret.Version, Peers).ToString());
+        if (base.Render(context) is not { } secret || context.Read(new RootsQuery()) is not { } roots)
+        {
+            return null;
+        }
+
+        return secret.WithVersion(SecretVersion.Create(secret.Version, Peers).ToString()) with
+        {
+            Trust = new(roots, Peers),
+        };
     }
 
     protected override SecretContent? ReadContent(RenderContext context) =>

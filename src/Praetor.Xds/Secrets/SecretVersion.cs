@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Praetor.Xds.Peers;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Secrets;
 
@@ -17,7 +18,7 @@ internal readonly record struct SecretVersion(string Hash, string Peers, uint Re
     private const int PeerHashBytes = 8;
 
     public static SecretVersion Create(string hash, TrustedPeers peers) =>
-        new(hash, string.Join(',', peers.All.Select(static it => HashPeer($"{it.Peer}/{it.TrustDomain}"))), 0);
+        new(hash, string.Join(',', peers.All.Select(HashPeer)), 0);
 
     /// <summary>Accepts any text, because a proxy may have its versions from Consul.</summary>
     public static SecretVersion Parse(string version) =>
@@ -28,6 +29,8 @@ internal readonly record struct SecretVersion(string Hash, string Peers, uint Re
                 new(hash, peers, removals),
             _ => new(version, "", 0),
         };
+
+    public bool Trusts(PeerBundle peer) => Peers.Split(',').Contains(HashPeer(peer), StringComparer.Ordinal);
 
     /// <summary>Whether this version trusts a peer that the other version does not trust.</summary>
     public bool TrustsMoreThan(SecretVersion other) =>
@@ -43,6 +46,10 @@ internal readonly record struct SecretVersion(string Hash, string Peers, uint Re
             _ => Hash,
         };
 
-    private static string HashPeer(string peer) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(peer)), 0, PeerHashBytes);
+    private static string HashPeer(PeerBundle peer) =>
+        Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes($"{peer.Peer}/{peer.TrustDomain}")),
+            0,
+            PeerHashBytes
+        );
 }

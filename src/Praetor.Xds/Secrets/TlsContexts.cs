@@ -64,12 +64,19 @@ internal sealed class TlsContexts(CertificateForm form, ResourceSet resources)
         }
     }
 
-    /// <summary>Makes a listener verify the certificates of its clients.</summary>
-    public void VerifyClients(CommonTlsContext common, SecretNode secret, SecretContent roots)
+    /// <summary>Makes a listener verify the certificates of its clients, which may have none unless they are required.</summary>
+    public void VerifyClients(CommonTlsContext common, SecretNode secret, SecretContent roots, bool areRequired)
     {
         if (form == CertificateForm.Inline)
         {
             common.ValidationContext = roots.Roots;
+            return;
+        }
+
+        if (!areRequired)
+        {
+            // With any matcher, Envoy demands a certificate regardless of require_client_certificate.
+            Combine(common, new CertificateValidationContext(), secret);
             return;
         }
 

@@ -21,6 +21,15 @@ public sealed class IngressProxyTests
         """
     );
 
+    /// <summary>Bug: a matcher for SPIFFE IDs made Envoy demand a certificate from browsers.</summary>
+    [Fact]
+    public void Listener_with_TLS_has_no_matcher_for_client_certificates()
+    {
+        var chain = new RenderedGateway(Kind, new([AllHttp, Ingress])).Listeners[1].FilterChains[0];
+
+        Assert.Equal(0, UnpackTls(chain).CombinedValidationContext.DefaultValidationContext.CalculateSize());
+    }
+
     [Fact]
     public void Leaf_certificate_includes_the_ingress_DNS_wildcards_and_all_configured_hosts()
     {

@@ -67,6 +67,33 @@ public sealed class SecretDeliveryTests
         Assert.Contains("second", _proxy.ReadSecret("leaf:web"), StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the listener without the intentions for the old peer arrived while that peer was still trusted.</summary>
+    [Fact]
+    public void Replaced_peer_is_dropped_before_the_listener_and_its_successor_is_trusted_after_it()
+    {
+        _proxy.Update(Upstream, Serve(peers: ["east"], named: "east"));
+
+        Assert.Equal(
+            [$"Secret {Inbound}", "Listener public_listener:0.0.0.0:21000", $"Secret {Inbound}"],
+            Update(Upstream, Serve(peers: ["west"], named: "east"))
+        );
+        Assert.Contains("west.consul", _proxy.ReadSecret(Inbound), StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: the whole secret waited for the listener, so it kept the deleted peer and lacked the new root.</summary>
+    [Fact]
+    public void Waiting_peer_holds_back_neither_a_removal_nor_a_new_root()
+    {
+        _proxy.Update(Upstream, Serve(peers: ["east", "north"], named: "east"));
+        _proxy.RejectsAll = true;
+
+        _proxy.Update(Upstream, Serve(roots: "old rotated", peers: ["north", "west"], named: "west"));
+
+        var secret = _proxy.ReadSecret(Inbound);
+        Assert.All(["north.consul", "rotated"], it => Assert.Contains(it, secret, StringComparison.Ordinal));
+        Assert.All(["east.consul", "west.consul"], it => Assert.DoesNotContain(it, secret, StringComparison.Ordinal));
+    }
+
     /// <summary>Envoy would keep using a removed secret, and keeps its connections when only a secret changes.</summary>
     [Theory]
     [InlineData(false)]
