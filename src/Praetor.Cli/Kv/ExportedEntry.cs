@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
 using Praetor.Model.Kv;
@@ -62,6 +63,8 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, 
     {
         JsonRead.ExpectObject(ref reader, GoType);
         var entry = new ExportedEntry(ByteString.Empty, 0, "");
+        var hasValue = false;
+        string? unknown = null;
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
             var name = JsonText.Read(ref reader);
@@ -76,15 +79,25 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, 
                     break;
                 case "VALUE":
                     entry = entry with { Value = JsonRead.Text(ref reader, "string") };
+                    hasValue = true;
                     break;
                 case "EXPIRES_AT" when reader.TokenType != JsonTokenType.Null:
                     entry = entry with { ExpiresAt = JsonRead.Time(ref reader, "time.Time") };
                     break;
                 default:
                     // Skip unknown fields, so that exports from later versions stay readable.
+                    unknown ??= reader.TokenType == JsonTokenType.Null ? null : name;
                     reader.Skip();
                     break;
             }
+        }
+
+        if (!hasValue && unknown is not null)
+        {
+            // Importing the entry would erase the key's value.
+            throw new JsonFormatException(
+                $"the entry for the key {entry.Key} has no field \"value\", but the unknown field {GoQuote.Quote(unknown)}"
+            );
         }
 
         return entry;

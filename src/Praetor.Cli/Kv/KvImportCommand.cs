@@ -100,6 +100,14 @@ internal sealed class KvImportCommand : ApiCommand
             return Fail(context, $"Cannot unmarshal data: {wrong.Message}");
         }
 
+        if (
+            entries.Distinct().CountBy(static it => it.Key).FirstOrDefault(static it => it.Value > 1) is
+            { Value: > 1 } repeated
+        )
+        {
+            return Fail(context, $"Error! The key {repeated.Key} has several different entries. Remove all but one");
+        }
+
         if (entries.Any(static it => it.ExpiresAt is not null))
         {
             await client.Kv.RequireTtlSupportAsync(cancellationToken);

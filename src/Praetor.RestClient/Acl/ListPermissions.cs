@@ -57,7 +57,7 @@ public static class ListPermissions
         // may read all local names.
         var needs = list.IsImported
             ? [.. list.Needs.Select(static it => new RequiredRead(it.Resource, ""))]
-            : list.Needs;
+            : ListLocalNeeds(list);
         var response = await send(BuildRequest(needs, list.Datacenter, asksForAny: true));
         var isExact = !response.Text.Contains("Invalid access level", StringComparison.Ordinal);
         if (!isExact)
@@ -100,6 +100,15 @@ public static class ListPermissions
 
         return true;
     }
+
+    /// <summary>
+    /// The prefix <c>app</c> usually means the directory <c>app/</c>. If results were hidden, a permission for the key
+    /// <c>apple</c> does not make the empty list true.
+    /// </summary>
+    private static IReadOnlyList<RequiredRead> ListLocalNeeds(EmptyList list) =>
+        list is { IsFiltered: true, Needs: [{ Resource: "key", IsPrefix: true, Name: [.., not '/'] } prefix] }
+            ? [prefix with { Name = prefix.Name + "/" }]
+            : list.Needs;
 
     /// <summary>The last query asks whether the token may write any service.</summary>
     private static ApiRequest BuildRequest(IEnumerable<RequiredRead> needs, string datacenter, bool asksForAny)

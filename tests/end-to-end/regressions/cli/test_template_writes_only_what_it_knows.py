@@ -40,6 +40,9 @@ def test_empty_result_is_an_error_only_without_any_permission(acl_agent):
     assert text == "old" and "no ACL token is set" in log, log
     text, log = render_once(acl_agent, "tree `app/`", WEB)
     assert text == "old" and 'lacks key:read on any key that starts with "app/"' in log, log
+    all_but_app = 'key_prefix "" { policy = "read" } key_prefix "app/" { policy = "deny" }'
+    text, log = render_once(acl_agent, "ls `app`", all_but_app)
+    assert text == "old" and 'any key that starts with "app/"' in log, log
     text, log = render_once(acl_agent, "tree `app/`", OTHERS)
     assert text == "0", f"a token that may read a part of the prefix gets an empty result: {log}"
 

@@ -91,6 +91,13 @@ public sealed class UserFileTests : IDisposable
         Intentions + "Sources { Action = 'deny' Action = 'allow' }",
         "Action: set more"
     )]
+    [InlineData("kv import @FILE", "a.json", "[{'key': 'a', 'vaule': 'MQ=='}]", "the unknown field \"vaule\"")]
+    [InlineData(
+        "kv import @FILE",
+        "a.json",
+        "[{'key': 'a', 'value': 'MQ=='}, {'key': 'a'}]",
+        "several different entries"
+    )]
     [InlineData("kv import @FILE", "a.json", "[{'key': 'a'}]\n[{'key': 'b'}]", "follows the first JSON document")]
     [InlineData("intention create -file FILE", "a.json", "{'SourceName': 'a'}\n{}", "follows the first JSON document")]
     [InlineData("intention create -file FILE", "a.json", "{'Action': 'deny', 'Action': 'allow'}", "Action: set more")]
