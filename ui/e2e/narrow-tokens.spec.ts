@@ -99,6 +99,21 @@ test('a local token signs in for its datacenter, and other datacenters say that 
   await expect(main(page)).not.toContainText('No keys here yet');
 });
 
+test('a node does not claim to have no services if a rule hides them', async ({ page, clusters }) => {
+  const { secured } = clusters;
+  const Rules =
+    'node_prefix "" { policy = "read" } service_prefix "" { policy = "read" } service "db" { policy = "deny" }';
+  const policy = JSON.parse(await secured.put('/v1/acl/policy', { Name: 'all-but-db', Rules }));
+  const token = await createToken(clusters, { Policies: [{ ID: policy.ID }] });
+  await secured.put('/v1/catalog/register', { Node: 'host-2', Address: '10.0.0.2', Service: { Service: 'db' } });
+  await openSecured(page, clusters, 'dc1/nodes/host-2/service-instances', token.SecretID);
+  await expect(main(page)).toContainText('Nothing here is visible');
+  await expect(main(page)).not.toContainText('No services on this node');
+  await secured.put('/v1/catalog/deregister', { Node: 'host-2' });
+  for (const object of [`token/${token.AccessorID}`, `policy/${policy.ID}`])
+    await secured.send('DELETE', `/v1/acl/${object}`);
+});
+
 test('an explanation names a policy that is limited to another datacenter', async ({ page, clusters }) => {
   const policy = JSON.parse(
     await clusters.secured.put('/v1/acl/policy', { Name: 'remote', Rules: 'acl = "read"', Datacenters: ['dc2'] }),

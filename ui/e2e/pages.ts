@@ -35,7 +35,7 @@ export const pages = [
   { name: 'locks', path: 'dc1/locks', text: 'service/postgres/leader', tag: '@full' },
   { name: 'queries', path: 'dc1/queries', text: 'finds redis', tag: '@full' },
   { name: 'events', path: 'dc1/events', text: 'release 42', tag: '@full' },
-  { name: 'encryption', secret, path: 'dc1/encryption', text: 'Installed on 1 of 1', tag: '@full' },
+  { name: 'encryption', secret, path: 'dc1/encryption', text: 'Installed on 2 of 2', tag: '@full' },
   { name: 'no-encryption', path: 'dc1/encryption', text: 'Gossip is not encrypted', tag: '@full' },
   { name: 'servers', path: 'dc1/servers', text: 'edge-1' },
   { name: 'datacenters', path: 'dc1/datacenters', text: 'dc2' },

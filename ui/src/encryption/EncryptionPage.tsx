@@ -53,7 +53,15 @@ export function EncryptionPage() {
 
 function GossipKeys() {
   const t = useText();
-  const all = useResponse(readKeyrings);
+  const members = useLive<{ Status: number }[]>('/v1/agent/members', {}, 5).data;
+  // The keyrings count the members, so they are read again when one joins or leaves.
+  const all = useResponse(
+    readKeyrings,
+    members
+      ?.map(({ Status }) => Status)
+      .sort()
+      .join(),
+  );
   // One silent member or datacenter fails the request for all pools.
   const hasFailed = all.error !== undefined;
   const local = useResponse(useCallback(async () => (hasFailed ? readKeyrings(true) : null), [hasFailed]));

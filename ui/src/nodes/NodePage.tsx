@@ -15,6 +15,7 @@ import { computeState, stateOfCheck } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { Events } from '../journal/Events';
 import { Loaded } from '../live/Loaded';
+import { UnlessHidden } from '../live/UnlessHidden';
 import { useLive } from '../live/useLive';
 import { Sessions } from '../locks/Sessions';
 import { Maintenance } from '../registration/Maintenance';
@@ -130,7 +131,12 @@ function NodeChecks({ dc, node }: TabProps) {
 
 function NodeInstances({ dc, node }: TabProps) {
   const t = useText();
-  if (!node.Services?.length) return <HowToRegister title={t.noInstances} name="web" />;
+  if (!node.Services?.length)
+    return (
+      <UnlessHidden>
+        <HowToRegister title={t.noInstances} name="web" />
+      </UnlessHidden>
+    );
   return <InstanceList dc={dc} instances={listInstances(node)} beside="service" />;
 }
 
