@@ -5,6 +5,7 @@ import json
 from pathlib import Path
 
 import pytest
+
 from harness.agents import Agent
 from harness.files import make_directory
 
