@@ -107,7 +107,7 @@ internal sealed partial class VaultProvider : ICAProvider
     }
 
     public async ValueTask<string> CrossSignAsync(string root, CancellationToken cancellationToken) =>
-        root.AsSpan().Count("BEGIN CERTIFICATE") == 1
+        root.AsSpan().Count("BEGIN CERTIFICATE") <= 1
             ? CertificateIn(await _root.WriteAsync("root/sign-self-issued", [("certificate", root)], cancellationToken))
             : throw new CAException(
                 "Vault can cross-sign only a self-signed root certificate, but another CA has signed the new one. "
