@@ -30,5 +30,7 @@ def test_import_keeps_trailing_slashes(agent):
     agent.run_cli("kv", "import", "-prefix", "copy/", "@" + path)
     copied = json.loads(agent.run_cli("kv", "export", "copy/").out)
     assert copied == [{**e, "key": "copy/" + e["key"]} for e in data], "-prefix keeps directories too"
-    utf16 = write_file(os.path.join(make_directory(), "bad.json"), json.dumps(data).encode("utf-16"))
-    assert agent.run_cli("kv", "import", "@" + utf16).returncode == 1, "a file in UTF-16 is rejected (issue 12171)"
+    utf16 = write_file(os.path.join(make_directory(), "utf16.json"), json.dumps(data).encode("utf-16"))
+    agent.run_cli("kv", "import", "-prefix", "wide/", "@" + utf16)
+    wide = json.loads(agent.run_cli("kv", "export", "wide/").out)
+    assert wide == [{**e, "key": "wide/" + e["key"]} for e in data], "a file in UTF-16 works too (issue 12171)"
