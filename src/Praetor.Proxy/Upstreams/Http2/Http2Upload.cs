@@ -29,6 +29,7 @@ internal sealed class Http2Upload(
             while (arrival is not null)
             {
                 await arrival;
+                ThrowIfClosed();
 
                 // The additional byte leaves room for the read that finds the end.
                 var lengthMax = request.Charge?.BufferLength ?? BufferLengthDefault;
@@ -50,6 +51,18 @@ internal sealed class Http2Upload(
         {
             // The next attempt must not meet a read in progress. The exchange cancels this read when it is disposed of.
             await (arrival ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Reading on after a refusal would exceed <see cref="RequestBody.RefusedByProxyLengthMax"/>, and prevent the resend.</summary>
+    private void ThrowIfClosed()
+    {
+        lock (connection.Gate)
+        {
+            if (stream.IsClosed)
+            {
+                throw new IOException("the stream was closed");
+            }
         }
     }
 
