@@ -93,9 +93,9 @@ def test_authorizer_over_grpc(mesh):
     assert set(authz.backend.callers) == {agent.build_spiffe_id("api")}, "the authorizer sees the identity of api"
     extend(agent, "http", GrpcService={"Target": {"Service": {"Name": "not-an-upstream"}}})
     mesh.wait_for_outcome(
-        api.call_as("web"), 0, what="a required extension that the agent cannot apply closes the listener"
+        api.call_as("web"), 403, what="a required extension that the agent cannot apply denies the requests"
     )
     extend(agent, "http", GrpcService={"Target": {"Service": {"Name": "authz"}, "Timeout": "20s"}})
-    mesh.wait_for_outcome(api.call_as("web"), "api", what="the listener opens after the repair", seconds=60)
+    mesh.wait_for_outcome(api.call_as("web"), "api", what="requests pass after the repair", seconds=60)
     authz.backend.stop()
     mesh.wait_for_outcome(api.call_as("web"), 403)
