@@ -3,6 +3,9 @@ import { buildAgentUrl, until } from './clusters/Clusters';
 import { expect, expectAccessible, test } from './fixtures';
 import { button, card, connection, link, row, submit } from './locators';
 
+/** The name must be exact, because the page can also have the card "Lost servers". */
+const servers = (page: Page) => page.getByRole('region', { name: 'Servers', exact: true });
+
 /** An outage ranks above a lost server, which may therefore be beyond the first lines. */
 async function expectLostServer(page: Page, first: RegExp) {
   const findings = card(page, 'Needs attention');
@@ -57,7 +60,7 @@ test('a datacenter whose servers are gone is shown as unreachable', async ({ pag
 
 test('the web UI follows a killed leader, and names the outage before the lost server', async ({ page, clusters }) => {
   await page.goto('dc1/servers');
-  await expect(card(page, 'Servers')).toContainText('Tolerates the failure of 1 server');
+  await expect(servers(page)).toContainText('Tolerates the failure of 1 server');
   const first = await clusters.leader();
   for (const Name of ['cron', 'ntp'])
     await clusters.put(`${buildAgentUrl(first)}/v1/agent/service/register`, {
@@ -68,7 +71,7 @@ test('the web UI follows a killed leader, and names the outage before the lost s
   await expect(card(page, 'Gossip pool')).toContainText(first.name);
   await expect(row(page, first.name)).toContainText('Unhealthy');
   await expect(row(page, 'Leader')).not.toContainText(first.name);
-  await expect(card(page, 'Servers')).toContainText('Cannot tolerate any server failure');
+  await expect(servers(page)).toContainText('Cannot tolerate any server failure');
   await expect(card(page, 'Lost servers')).toContainText(`Server ${first.name} is lost`);
   await expect(connection(page)).toHaveText('Live');
   await link(page, 'Overview').press('Enter');
@@ -101,7 +104,7 @@ test('without a leader the web UI says since when, and still shows the catalog',
   await page.goto('dc1/servers');
   await until('the second leader is killed', async () => process.kill((await clusters.leader()).pid, 'SIGKILL'));
   await expect(connection(page)).toHaveText('No leader');
-  await expect(card(page, 'Servers')).toContainText('2 of these servers must run');
+  await expect(servers(page)).toContainText('2 of these servers must run');
   await page.goto('dc1/services');
   await expect(row(page, 'payments')).toBeVisible();
   await expect(page.getByRole('alert')).toContainText(/dc1 has had no leader since .*\d\d:\d\d.*elect a leader/);
