@@ -63,6 +63,11 @@ public sealed partial class AclAuthMethod : ApiObject
     public string? TokenLocality { get; set; }
 
     /// <summary>
+    /// Ignored. The leader logs a warning and does not store this field, because Praetor's ACL tokens have no names.
+    /// </summary>
+    public string? TokenNameFormat { get; set; }
+
+    /// <summary>
     /// The settings of the auth method. The keys depend on <c>Type</c>. For example, a <c>jwt</c> auth method has
     /// <c>JWKSURL</c>, <c>BoundIssuer</c>, <c>BoundAudiences</c> and <c>ClaimMappings</c>.
     /// </summary>
