@@ -78,7 +78,7 @@ public sealed partial class ExternalProber(
         return known.Addresses;
     }
 
-    [LoggerMessage(EventId = 24001, Level = LogLevel.Debug, Message = "Unexpected exception in an external check")]
+    [LoggerMessage(LogLevel.Debug, "Unexpected exception in an external check")]
     private static partial void LogProbeFailed(ILogger logger, Exception unexpected);
 
     private sealed record HostAddresses(IReadOnlyList<IPAddress> Addresses, long Timestamp);

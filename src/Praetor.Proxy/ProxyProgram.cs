@@ -161,9 +161,8 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
     }
 
     [LoggerMessage(
-        EventId = 22008,
-        Level = LogLevel.Information,
-        Message = "Draining {Count} open connections. The proxy will exit when they have closed, after {Seconds} s, or on a second signal"
+        LogLevel.Information,
+        "Draining {Count} open connections. The proxy will exit when they have closed, after {Seconds} s, or on a second signal"
     )]
     private static partial void LogDraining(ILogger logger, int count, double seconds);
 }

@@ -247,9 +247,8 @@ public sealed partial class PraetorServer : IAsyncDisposable
 
     // Consul's text, which people and their log filters search for.
     [LoggerMessage(
-        EventId = 5002,
-        Level = LogLevel.Information,
-        Message = "Adding LAN server: server=\"{Server} (Addr: tcp/{Address}) (DC: {Datacenter})\""
+        LogLevel.Information,
+        "Adding LAN server: server=\"{Server} (Addr: tcp/{Address}) (DC: {Datacenter})\""
     )]
     private static partial void LogServerJoined(ILogger logger, string server, string address, string datacenter);
 }

@@ -94,9 +94,8 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
     }
 
     [LoggerMessage(
-        EventId = 16006,
-        Level = LogLevel.Warning,
-        Message = "Could not report this agent's proxies to the leader, so the web UI does not show them. The agent will retry: error={Error}"
+        LogLevel.Warning,
+        "Could not report this agent's proxies to the leader, so the web UI does not show them. The agent will retry: error={Error}"
     )]
     private static partial void LogNotReported(ILogger logger, string error);
 }

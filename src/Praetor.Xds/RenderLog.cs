@@ -68,23 +68,20 @@ internal sealed partial class RenderLog(TimeProvider time, ILogger logger)
     }
 
     [LoggerMessage(
-        EventId = 16003,
-        Level = LogLevel.Warning,
-        Message = "A proxy waits for its configuration: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
+        LogLevel.Warning,
+        "A proxy waits for its configuration: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
     )]
     private static partial void LogWaiting(ILogger logger, string proxy, string cause, long suppressed);
 
     [LoggerMessage(
-        EventId = 16004,
-        Level = LogLevel.Warning,
-        Message = "A proxy lacks a part of its configuration: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
+        LogLevel.Warning,
+        "A proxy lacks a part of its configuration: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
     )]
     private static partial void LogNote(ILogger logger, string proxy, string cause, long suppressed);
 
     [LoggerMessage(
-        EventId = 16005,
-        Level = LogLevel.Warning,
-        Message = "The xDS stream of a proxy was closed: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
+        LogLevel.Warning,
+        "The xDS stream of a proxy was closed: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
     )]
     private static partial void LogEnded(ILogger logger, string proxy, string cause, long suppressed);
 }

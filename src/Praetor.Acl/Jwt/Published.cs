@@ -106,9 +106,8 @@ public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time,
     }
 
     [LoggerMessage(
-        EventId = 4002,
-        Level = LogLevel.Warning,
-        Message = "Failed to refresh data from an identity provider. The data that it last published is still trusted: "
+        LogLevel.Warning,
+        "Failed to refresh data from an identity provider. The data that it last published is still trusted: "
             + "age={Minutes}m error={Error}"
     )]
     private static partial void LogProviderFailed(ILogger logger, long minutes, string error);

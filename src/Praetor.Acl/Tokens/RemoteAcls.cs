@@ -144,9 +144,8 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
     }
 
     [LoggerMessage(
-        EventId = 4001,
-        Level = LogLevel.Warning,
-        Message = "Cannot reach a server to resolve ACL tokens, so acl.down_policy applies until a server responds: "
+        LogLevel.Warning,
+        "Cannot reach a server to resolve ACL tokens, so acl.down_policy applies until a server responds: "
             + "down_policy={DownPolicy} error={Error}"
     )]
     private static partial void LogOutage(ILogger logger, string downPolicy, string error);

@@ -135,9 +135,8 @@ internal sealed partial class AgentCommandLoop(
             : RegistrationFault.Rejected("The agent has no ACL token that may write this service to the catalog");
 
     [LoggerMessage(
-        EventId = 11751,
-        Level = LogLevel.Information,
-        Message = "Finished a command from the leader: action={Action} service={Service} error={Fault}"
+        LogLevel.Information,
+        "Finished a command from the leader: action={Action} service={Service} error={Fault}"
     )]
     private static partial void LogFinished(ILogger logger, string action, string service, string fault);
 }

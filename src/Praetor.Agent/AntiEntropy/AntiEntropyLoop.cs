@@ -331,13 +331,12 @@ internal sealed partial class AntiEntropyLoop(
         }
     }
 
-    [LoggerMessage(EventId = 11204, Level = LogLevel.Error, Message = "failed to sync remote state: error={Fault}")]
+    [LoggerMessage(LogLevel.Error, "failed to sync remote state: error={Fault}")]
     private static partial void LogFailed(ILogger logger, string fault);
 
     [LoggerMessage(
-        EventId = 11206,
-        Level = LogLevel.Warning,
-        Message = "Cannot read this node's records in the catalog, so the agent registers its local state again: method={Method} error={Fault}"
+        LogLevel.Warning,
+        "Cannot read this node's records in the catalog, so the agent registers its local state again: method={Method} error={Fault}"
     )]
     private static partial void LogTooLong(ILogger logger, string method, string fault);
 }

@@ -259,41 +259,38 @@ internal sealed partial class CatalogWriter(
             _ => NodeInfo,
         };
 
-    [LoggerMessage(EventId = 11201, Level = LogLevel.Information, Message = "Synced node info")]
+    [LoggerMessage(LogLevel.Information, "Synced node info")]
     private static partial void LogNodeSynced(ILogger logger);
 
-    [LoggerMessage(EventId = 11261, Level = LogLevel.Information, Message = "Synced service: service={Service}")]
+    [LoggerMessage(LogLevel.Information, "Synced service: service={Service}")]
     private static partial void LogServiceSynced(ILogger logger, string service);
 
-    [LoggerMessage(EventId = 11262, Level = LogLevel.Information, Message = "Synced check: check={Check}")]
+    [LoggerMessage(LogLevel.Information, "Synced check: check={Check}")]
     private static partial void LogCheckSynced(ILogger logger, string check);
 
-    [LoggerMessage(EventId = 11263, Level = LogLevel.Information, Message = "Deregistered service: service={Service}")]
+    [LoggerMessage(LogLevel.Information, "Deregistered service: service={Service}")]
     private static partial void LogServiceDeregistered(ILogger logger, string service);
 
-    [LoggerMessage(EventId = 11264, Level = LogLevel.Information, Message = "Deregistered check: check={Check}")]
+    [LoggerMessage(LogLevel.Information, "Deregistered check: check={Check}")]
     private static partial void LogCheckDeregistered(ILogger logger, string check);
 
     [LoggerMessage(
-        EventId = 11203,
-        Level = LogLevel.Warning,
-        Message = "Update of the catalog blocked by ACLs. The agent will retry at the next anti-entropy sync. "
+        LogLevel.Warning,
+        "Update of the catalog blocked by ACLs. The agent will retry at the next anti-entropy sync. "
             + "Check the ACL token's permissions: {What} error={Fault}"
     )]
     private static partial void LogRejected(ILogger logger, string what, string fault);
 
     [LoggerMessage(
-        EventId = 11207,
-        Level = LogLevel.Warning,
-        Message = "The agent keeps a service out of the catalog, because ACLs denied the update of its critical check. "
+        LogLevel.Warning,
+        "The agent keeps a service out of the catalog, because ACLs denied the update of its critical check. "
             + "Register the service and the check again with a valid ACL token: service={Service} check={Check}"
     )]
     private static partial void LogWithdrawn(ILogger logger, string service, string check);
 
     [LoggerMessage(
-        EventId = 11205,
-        Level = LogLevel.Error,
-        Message = "The catalog rejected the registration. The agent will retry at the next anti-entropy sync: {What} error={Fault}"
+        LogLevel.Error,
+        "The catalog rejected the registration. The agent will retry at the next anti-entropy sync: {What} error={Fault}"
     )]
     private static partial void LogItemFailed(ILogger logger, string what, string fault);
 }

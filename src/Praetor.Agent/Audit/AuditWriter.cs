@@ -145,9 +145,8 @@ public sealed partial class AuditWriter(
     }
 
     [LoggerMessage(
-        EventId = 11997,
-        Level = LogLevel.Error,
-        Message = "Audit events are dropped; check the sink's disk, or add an audit.filter: sink={Sink} dropped={Dropped} error={Reason}"
+        LogLevel.Error,
+        "Audit events are dropped; check the sink's disk, or add an audit.filter: sink={Sink} dropped={Dropped} error={Reason}"
     )]
     private static partial void LogDropped(ILogger logger, string sink, long dropped, string reason);
 }

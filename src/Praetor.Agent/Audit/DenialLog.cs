@@ -71,17 +71,12 @@ public sealed partial class DenialLog(TimeProvider time, ILogger<DenialLog> logg
         }
     }
 
-    [LoggerMessage(
-        EventId = 11990,
-        Level = LogLevel.Warning,
-        Message = "Request denied: from={Source} endpoint={Endpoint} error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Request denied: from={Source} endpoint={Endpoint} error={Error}")]
     private static partial void LogDeniedWithoutRule(ILogger logger, string source, string endpoint, string error);
 
     [LoggerMessage(
-        EventId = 11998,
-        Level = LogLevel.Warning,
-        Message = "Request denied; 'praetor acl explain' says why: accessorID={Accessor} from={Source} permission={Permission} endpoint={Endpoint} error={Error}"
+        LogLevel.Warning,
+        "Request denied; 'praetor acl explain' says why: accessorID={Accessor} from={Source} permission={Permission} endpoint={Endpoint} error={Error}"
     )]
     private static partial void LogDenied(
         ILogger logger,

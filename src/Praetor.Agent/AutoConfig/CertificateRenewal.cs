@@ -154,9 +154,8 @@ internal sealed partial class CertificateRenewal(
     }
 
     [LoggerMessage(
-        EventId = 11557,
-        Level = LogLevel.Warning,
-        Message = "could not renew this agent's certificate, will retry: expires={Expires} error={Error}"
+        LogLevel.Warning,
+        "could not renew this agent's certificate, will retry: expires={Expires} error={Error}"
     )]
     private static partial void LogNotRenewed(ILogger logger, GoTime expires, string error);
 }

@@ -163,31 +163,27 @@ public sealed partial class Enrollment
     }
 
     [LoggerMessage(
-        EventId = 11553,
-        Level = LogLevel.Error,
-        Message = "Failed to get this agent's certificate from any server, will retry. If this node was revoked, run "
+        LogLevel.Error,
+        "Failed to get this agent's certificate from any server, will retry. If this node was revoked, run "
             + "`praetor join -repair` with a new join token: error={Error}"
     )]
     private static partial void LogNotEnrolled(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 11554,
-        Level = LogLevel.Information,
-        Message = "This agent uses a certificate issued by the service mesh CA: serial={Serial} expires={Expires:u}"
+        LogLevel.Information,
+        "This agent uses a certificate issued by the service mesh CA: serial={Serial} expires={Expires:u}"
     )]
     private static partial void LogCertificate(ILogger logger, string serial, DateTimeOffset expires);
 
     [LoggerMessage(
-        EventId = 11555,
-        Level = LogLevel.Error,
-        Message = "Failed to save the auto_config response, so the next start may need the intro token: error={Error}"
+        LogLevel.Error,
+        "Failed to save the auto_config response, so the next start may need the intro token: error={Error}"
     )]
     private static partial void LogNotKept(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 11556,
-        Level = LogLevel.Warning,
-        Message = "The saved auto_config response is damaged or belongs to another node name. The agent will request a new response: file={File}"
+        LogLevel.Warning,
+        "The saved auto_config response is damaged or belongs to another node name. The agent will request a new response: file={File}"
     )]
     private static partial void LogFileIgnored(ILogger logger, string file);
 }

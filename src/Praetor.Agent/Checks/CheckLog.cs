@@ -37,13 +37,9 @@ internal static partial class CheckLog
         }
     }
 
-    [LoggerMessage(
-        EventId = 11321,
-        Level = LogLevel.Warning,
-        Message = "Check is now {Status}: check={Check} output={Output}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Check is now {Status}: check={Check} output={Output}")]
     private static partial void LogFails(ILogger logger, string status, string check, string output);
 
-    [LoggerMessage(EventId = 11322, Level = LogLevel.Information, Message = "Check is now passing: check={Check}")]
+    [LoggerMessage(LogLevel.Information, "Check is now passing: check={Check}")]
     private static partial void LogPasses(ILogger logger, string check);
 }

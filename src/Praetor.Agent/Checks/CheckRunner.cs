@@ -318,17 +318,9 @@ internal sealed partial class CheckRunner
         }
     }
 
-    [LoggerMessage(
-        EventId = 11301,
-        Level = LogLevel.Warning,
-        Message = "Check missed TTL, is now critical: check={Check}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Check missed TTL, is now critical: check={Check}")]
     private static partial void LogExpired(ILogger logger, string check);
 
-    [LoggerMessage(
-        EventId = 11302,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in a probe; this is a bug, please report it: check={Check}"
-    )]
+    [LoggerMessage(LogLevel.Error, "Unexpected exception in a probe; this is a bug, please report it: check={Check}")]
     private static partial void LogProbeFailed(ILogger logger, string check, Exception unexpected);
 }

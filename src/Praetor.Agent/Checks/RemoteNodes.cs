@@ -63,11 +63,7 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
         return new WatchResult<NodeHealth>(found.Index, health);
     }
 
-    [LoggerMessage(
-        EventId = 11305,
-        Level = LogLevel.Warning,
-        Message = "Alias check cannot read the health of a node: node={Node} error={Fault}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Alias check cannot read the health of a node: node={Node} error={Fault}")]
     private static partial void LogFailed(ILogger logger, string node, string fault);
 }
 

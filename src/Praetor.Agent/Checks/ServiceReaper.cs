@@ -42,16 +42,14 @@ internal sealed partial class ServiceReaper(
         local.View.GetChecks(id).Any(check => CriticalServices.IsOverdue(check, settings, runner.Now));
 
     [LoggerMessage(
-        EventId = 11303,
-        Level = LogLevel.Information,
-        Message = "Service has been critical for too long and is deregistered: service={Service}"
+        LogLevel.Information,
+        "Service has been critical for too long and is deregistered: service={Service}"
     )]
     private static partial void LogRemoved(ILogger logger, string service);
 
     [LoggerMessage(
-        EventId = 11304,
-        Level = LogLevel.Error,
-        Message = "Service has been critical for too long, but could not be deregistered: service={Service} error={Fault}"
+        LogLevel.Error,
+        "Service has been critical for too long, but could not be deregistered: service={Service} error={Fault}"
     )]
     private static partial void LogNotRemoved(ILogger logger, string service, string fault);
 }

@@ -54,13 +54,12 @@ internal sealed partial class CoordinateSync(
     }
 
     [LoggerMessage(
-        EventId = 11501,
-        Level = LogLevel.Warning,
-        Message = "Coordinate update blocked by ACLs. The agent token needs node:write for this node: error={Fault}"
+        LogLevel.Warning,
+        "Coordinate update blocked by ACLs. The agent token needs node:write for this node: error={Fault}"
     )]
     private static partial void LogDenied(ILogger logger, string fault);
 
-    [LoggerMessage(EventId = 11502, Level = LogLevel.Error, Message = "Coordinate update error: error={Fault}")]
+    [LoggerMessage(LogLevel.Error, "Coordinate update error: error={Fault}")]
     private static partial void LogFailed(ILogger logger, string fault);
 }
 

@@ -56,17 +56,9 @@ public sealed partial class ProblemReporter(LocalAgent agent, ILogger<ProblemRep
         }
     }
 
-    [LoggerMessage(
-        EventId = 11871,
-        Level = LogLevel.Warning,
-        Message = "DNS cannot resolve services. {Cause}. {Remedy}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "DNS cannot resolve services. {Cause}. {Remedy}")]
     private static partial void LogDnsCannotResolve(ILogger logger, string cause, string remedy);
 
-    [LoggerMessage(
-        EventId = 11872,
-        Level = LogLevel.Debug,
-        Message = "Could not report this agent's problems to the leader, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "Could not report this agent's problems to the leader, will retry: error={Error}")]
     private static partial void LogNotReported(ILogger logger, string error);
 }

@@ -174,38 +174,25 @@ public sealed partial class AgentEvents(
         }
     }
 
-    [LoggerMessage(EventId = 11701, Level = LogLevel.Information, Message = "New leader elected: payload={Payload}")]
+    [LoggerMessage(LogLevel.Information, "New leader elected: payload={Payload}")]
     private static partial void LogNewLeader(ILogger logger, string payload);
 
-    [LoggerMessage(
-        EventId = 11706,
-        Level = LogLevel.Information,
-        Message = "The servers have restored a snapshot; will sync this agent's services"
-    )]
+    [LoggerMessage(LogLevel.Information, "The servers have restored a snapshot; will sync this agent's services")]
     private static partial void LogRestored(ILogger logger);
 
-    [LoggerMessage(EventId = 11702, Level = LogLevel.Debug, Message = "new event: event_id={Id}")]
+    [LoggerMessage(LogLevel.Debug, "new event: event_id={Id}")]
     private static partial void LogReceived(ILogger logger, string id);
 
-    [LoggerMessage(
-        EventId = 11703,
-        Level = LogLevel.Warning,
-        Message = "A user event is skipped, because it is malformed: error={Fault}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "A user event is skipped, because it is malformed: error={Fault}")]
     private static partial void LogMalformed(ILogger logger, string fault);
 
     [LoggerMessage(
-        EventId = 11704,
-        Level = LogLevel.Warning,
-        Message = "A user event is skipped, because its version is not supported: version={Version} event_id={Id}"
+        LogLevel.Warning,
+        "A user event is skipped, because its version is not supported: version={Version} event_id={Id}"
     )]
     private static partial void LogTooNew(ILogger logger, int version, string id);
 
-    [LoggerMessage(
-        EventId = 11705,
-        Level = LogLevel.Debug,
-        Message = "An event of the gossip pool is skipped, because its name is unknown: name={Name}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "An event of the gossip pool is skipped, because its name is unknown: name={Name}")]
     private static partial void LogUnknown(ILogger logger, string name);
 }
 

@@ -389,16 +389,14 @@ public sealed partial class LeafCache
     }
 
     [LoggerMessage(
-        EventId = 11551,
-        Level = LogLevel.Warning,
-        Message = "could not renew a leaf certificate, the old one stays in use: service={Service} expires={Expires} error={Error}"
+        LogLevel.Warning,
+        "could not renew a leaf certificate, the old one stays in use: service={Service} expires={Expires} error={Error}"
     )]
     private static partial void LogNotRenewed(ILogger logger, string service, GoTime expires, string error);
 
     [LoggerMessage(
-        EventId = 11558,
-        Level = LogLevel.Warning,
-        Message = "a new leaf certificate is not valid according to this agent's clock. "
+        LogLevel.Warning,
+        "a new leaf certificate is not valid according to this agent's clock. "
             + "Compare this agent's clock with the leader's clock: service={Service} begins={Begins} expires={Expires}"
     )]
     private static partial void LogClocksDiffer(ILogger logger, string service, GoTime begins, GoTime expires);

@@ -112,9 +112,8 @@ internal sealed partial class SidecarLeaves(
 
     // Not a warning: the proxy gets the same error when it asks.
     [LoggerMessage(
-        EventId = 11552,
-        Level = LogLevel.Debug,
-        Message = "could not get the leaf certificate of a sidecar, will retry: service={Service} error={Error}"
+        LogLevel.Debug,
+        "could not get the leaf certificate of a sidecar, will retry: service={Service} error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string service, string error);
 }

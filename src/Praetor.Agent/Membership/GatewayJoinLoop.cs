@@ -135,25 +135,16 @@ public sealed partial class GatewayJoinLoop(
         return result.Joined > 0;
     }
 
-    [LoggerMessage(
-        EventId = 11620,
-        Level = LogLevel.Information,
-        Message = "Join WAN through mesh gateways completed: datacenter={Datacenter}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Join WAN through mesh gateways completed: datacenter={Datacenter}")]
     private static partial void LogJoined(ILogger logger, string datacenter);
 
     [LoggerMessage(
-        EventId = 11621,
-        Level = LogLevel.Warning,
-        Message = "Join WAN through mesh gateways failed, will retry: datacenter={Datacenter} error={Errors}"
+        LogLevel.Warning,
+        "Join WAN through mesh gateways failed, will retry: datacenter={Datacenter} error={Errors}"
     )]
     private static partial void LogNotJoined(ILogger logger, string datacenter, string errors);
 
-    [LoggerMessage(
-        EventId = 11622,
-        Level = LogLevel.Error,
-        Message = "An entry of primary_gateways is ignored; write it as host:port: entry={Entry}"
-    )]
+    [LoggerMessage(LogLevel.Error, "An entry of primary_gateways is ignored; write it as host:port: entry={Entry}")]
     private static partial void LogNoAddress(ILogger logger, string entry);
 }
 

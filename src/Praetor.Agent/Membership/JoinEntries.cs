@@ -46,17 +46,9 @@ internal static partial class JoinEntries
         return [.. addresses];
     }
 
-    [LoggerMessage(
-        EventId = 11604,
-        Level = LogLevel.Error,
-        Message = "Cannot discover addresses: cluster={Pool} error={Fault}"
-    )]
+    [LoggerMessage(LogLevel.Error, "Cannot discover addresses: cluster={Pool} error={Fault}")]
     private static partial void LogNotDiscovered(ILogger logger, string pool, string fault);
 
-    [LoggerMessage(
-        EventId = 11605,
-        Level = LogLevel.Information,
-        Message = "Discovered servers: cluster={Pool} servers={Addresses}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Discovered servers: cluster={Pool} servers={Addresses}")]
     private static partial void LogDiscovered(ILogger logger, string pool, string addresses);
 }

@@ -107,27 +107,18 @@ public sealed partial class JoinLoop(
     }
 
     [LoggerMessage(
-        EventId = 11607,
-        Level = LogLevel.Information,
-        Message = "This agent knows no live server to connect to, so it tries the addresses in retry_join again"
+        LogLevel.Information,
+        "This agent knows no live server to connect to, so it tries the addresses in retry_join again"
     )]
     private static partial void LogServersLost(ILogger logger);
 
-    [LoggerMessage(EventId = 11601, Level = LogLevel.Information, Message = "({Pool}) joining: addresses={Addresses}")]
+    [LoggerMessage(LogLevel.Information, "({Pool}) joining: addresses={Addresses}")]
     private static partial void LogJoining(ILogger logger, string pool, string addresses);
 
-    [LoggerMessage(
-        EventId = 11602,
-        Level = LogLevel.Information,
-        Message = "Join {Pool} completed. Synced with {Count} initial agents"
-    )]
+    [LoggerMessage(LogLevel.Information, "Join {Pool} completed. Synced with {Count} initial agents")]
     private static partial void LogJoined(ILogger logger, string pool, int count);
 
-    [LoggerMessage(
-        EventId = 11603,
-        Level = LogLevel.Warning,
-        Message = "Join {Pool} failed, will retry: error={Errors} retry_interval={Pause}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Join {Pool} failed, will retry: error={Errors} retry_interval={Pause}")]
     private static partial void LogNotJoined(ILogger logger, string pool, string errors, GoDuration pause);
 }
 

@@ -113,17 +113,15 @@ internal static partial class KeyringFile
     }
 
     [LoggerMessage(
-        EventId = 11606,
-        Level = LogLevel.Warning,
-        Message = "The configured gossip key is not in {Path}. The agent uses the keys in that file instead. "
+        LogLevel.Warning,
+        "The configured gossip key is not in {Path}. The agent uses the keys in that file instead. "
             + "To change keys, use `praetor keyring`"
     )]
     private static partial void LogOtherKeys(ILogger logger, string path);
 
     [LoggerMessage(
-        EventId = 11640,
-        Level = LogLevel.Warning,
-        Message = "{Key} = true has no effect without a gossip key, so gossip is not encrypted. Set encrypt to a key from `praetor keygen`"
+        LogLevel.Warning,
+        "{Key} = true has no effect without a gossip key, so gossip is not encrypted. Set encrypt to a key from `praetor keygen`"
     )]
     private static partial void LogNoKey(ILogger logger, string key);
 }

@@ -76,10 +76,6 @@ public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<
         }
     }
 
-    [LoggerMessage(
-        EventId = 11660,
-        Level = LogLevel.Warning,
-        Message = "could not write the addresses of the servers, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not write the addresses of the servers, will retry: error={Error}")]
     private static partial void LogNotWritten(ILogger logger, string error);
 }

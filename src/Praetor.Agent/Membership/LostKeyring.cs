@@ -62,9 +62,8 @@ public sealed partial class LostKeyring(AgentConfig config, IDisk disk, ILogger<
     }
 
     [LoggerMessage(
-        EventId = 11668,
-        Level = LogLevel.Warning,
-        Message = "Failed to fetch the gossip keys from the servers, so the agent uses its configured key. If that key "
+        LogLevel.Warning,
+        "Failed to fetch the gossip keys from the servers, so the agent uses its configured key. If that key "
             + "has been rotated, run `praetor join -repair` with a join token on this host: error={Error}"
     )]
     private static partial void LogNotFetched(ILogger logger, string error);

@@ -84,16 +84,14 @@ public sealed partial class WanFlood(
     }
 
     [LoggerMessage(
-        EventId = 11611,
-        Level = LogLevel.Debug,
-        Message = "Successfully performed flood-join for server at address: server={Server} address={Address}"
+        LogLevel.Debug,
+        "Successfully performed flood-join for server at address: server={Server} address={Address}"
     )]
     private static partial void LogJoined(ILogger logger, string server, string address);
 
     [LoggerMessage(
-        EventId = 11612,
-        Level = LogLevel.Debug,
-        Message = "Failed to flood-join server at address, will try again: server={Server} error={Errors}"
+        LogLevel.Debug,
+        "Failed to flood-join server at address, will try again: server={Server} error={Errors}"
     )]
     private static partial void LogNotJoined(ILogger logger, string server, string errors);
 }

@@ -227,10 +227,6 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         }
     }
 
-    [LoggerMessage(
-        EventId = 11401,
-        Level = LogLevel.Error,
-        Message = "Failed to read a persisted definition; it is skipped: file={File} error={Fault}"
-    )]
+    [LoggerMessage(LogLevel.Error, "Failed to read a persisted definition; it is skipped: file={File} error={Fault}")]
     private static partial void LogUnreadable(ILogger logger, string file, string fault);
 }

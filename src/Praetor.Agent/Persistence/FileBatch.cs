@@ -120,9 +120,8 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
     }
 
     [LoggerMessage(
-        EventId = 11409,
-        Level = LogLevel.Error,
-        Message = "Failed to undo a write. The next start may load a definition that was rejected: file={File} error={Fault}"
+        LogLevel.Error,
+        "Failed to undo a write. The next start may load a definition that was rejected: file={File} error={Fault}"
     )]
     private static partial void LogNotRestored(ILogger logger, string file, string fault);
 }

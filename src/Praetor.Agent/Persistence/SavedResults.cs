@@ -96,16 +96,14 @@ internal sealed partial class SavedResults(DefinitionFiles files, string bootId,
         };
 
     [LoggerMessage(
-        EventId = 11419,
-        Level = LogLevel.Warning,
-        Message = "The agent could not save the results of its checks. After the next start, the checks are critical until they have run: error={Fault}"
+        LogLevel.Warning,
+        "The agent could not save the results of its checks. After the next start, the checks are critical until they have run: error={Fault}"
     )]
     private static partial void LogNotSaved(ILogger logger, string fault);
 
     [LoggerMessage(
-        EventId = 11420,
-        Level = LogLevel.Warning,
-        Message = "The agent could not delete the check results that it saved at its last stop: error={Fault}"
+        LogLevel.Warning,
+        "The agent could not delete the check results that it saved at its last stop: error={Fault}"
     )]
     private static partial void LogNotDeleted(ILogger logger, string fault);
 }

@@ -91,9 +91,8 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
     }
 
     [LoggerMessage(
-        EventId = 11991,
-        Level = LogLevel.Warning,
-        Message = "Failed to save the timestamp that server_rejoin_age_max is checked against: {Failure}"
+        LogLevel.Warning,
+        "Failed to save the timestamp that server_rejoin_age_max is checked against: {Failure}"
     )]
     private static partial void LogNotWritten(ILogger logger, string failure);
 }

@@ -189,9 +189,8 @@ internal sealed partial class ProxyConfigLoop(
     private void LogFailed(ProxyQuery query, RpcError error) => LogFailed(logger, query.Request.Name, error.Text);
 
     [LoggerMessage(
-        EventId = 11961,
-        Level = LogLevel.Warning,
-        Message = "Cannot read the central configuration of a proxy, will retry: service={Service} error={Fault}"
+        LogLevel.Warning,
+        "Cannot read the central configuration of a proxy, will retry: service={Service} error={Fault}"
     )]
     private static partial void LogFailed(ILogger logger, string service, string fault);
 

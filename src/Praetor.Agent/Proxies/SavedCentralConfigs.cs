@@ -81,9 +81,8 @@ internal sealed partial class SavedCentralConfigs(DefinitionFiles files, ILogger
     }
 
     [LoggerMessage(
-        EventId = 11968,
-        Level = LogLevel.Warning,
-        Message = "The agent cannot keep the central configuration of its proxies for a restart. Check its disk: error={Fault}"
+        LogLevel.Warning,
+        "The agent cannot keep the central configuration of its proxies for a restart. Check its disk: error={Fault}"
     )]
     private static partial void LogFailed(ILogger logger, string fault);
 }

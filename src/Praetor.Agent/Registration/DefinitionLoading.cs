@@ -267,9 +267,8 @@ internal sealed partial class DefinitionLoading(
     }
 
     [LoggerMessage(
-        EventId = 11418,
-        Level = LogLevel.Warning,
-        Message = "The agent has deleted a saved check that it may no longer run: check={Check} error={Fault}"
+        LogLevel.Warning,
+        "The agent has deleted a saved check that it may no longer run: check={Check} error={Fault}"
     )]
     private static partial void LogDropped(ILogger logger, string check, string fault);
 }

@@ -66,27 +66,15 @@ public static partial class Maintenance
     private static string DefaultReason(string what) =>
         $"Maintenance mode is enabled for this {what}, but no reason was provided. This is a default message.";
 
-    [LoggerMessage(
-        EventId = 11323,
-        Level = LogLevel.Information,
-        Message = "Node entered maintenance mode: reason={Reason}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Node entered maintenance mode: reason={Reason}")]
     private static partial void LogNodeEntered(ILogger logger, string reason);
 
-    [LoggerMessage(EventId = 11324, Level = LogLevel.Information, Message = "Node left maintenance mode")]
+    [LoggerMessage(LogLevel.Information, "Node left maintenance mode")]
     private static partial void LogNodeLeft(ILogger logger);
 
-    [LoggerMessage(
-        EventId = 11325,
-        Level = LogLevel.Information,
-        Message = "Service entered maintenance mode: service={Service} reason={Reason}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Service entered maintenance mode: service={Service} reason={Reason}")]
     private static partial void LogServiceEntered(ILogger logger, string service, string reason);
 
-    [LoggerMessage(
-        EventId = 11326,
-        Level = LogLevel.Information,
-        Message = "Service left maintenance mode: service={Service}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Service left maintenance mode: service={Service}")]
     private static partial void LogServiceLeft(ILogger logger, string service);
 }

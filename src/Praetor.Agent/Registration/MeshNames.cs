@@ -29,9 +29,8 @@ internal static partial class MeshNames
         name.Split('.').Any(static label => Encoding.UTF8.GetByteCount(label) > LabelBytesMax);
 
     [LoggerMessage(
-        EventId = 11327,
-        Level = LogLevel.Warning,
-        Message = "The built-in proxy cannot call this service, because its name is too long. Shorten the name, "
+        LogLevel.Warning,
+        "The built-in proxy cannot call this service, because its name is too long. Shorten the name, "
             + "or use Envoy: name={Name} proxy={Proxy} bytes_max={BytesMax}"
     )]
     private static partial void LogTooLong(ILogger logger, string name, string proxy, int bytesMax);

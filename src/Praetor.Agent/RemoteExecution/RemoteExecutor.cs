@@ -130,55 +130,42 @@ internal sealed partial class RemoteExecutor(
     }
 
     [LoggerMessage(
-        EventId = 11901,
-        Level = LogLevel.Information,
-        Message = "Rejected a remote execution, because disable_remote_exec is set: event_id={Id}"
+        LogLevel.Information,
+        "Rejected a remote execution, because disable_remote_exec is set: event_id={Id}"
     )]
     private static partial void LogDisabled(ILogger logger, string id);
 
     [LoggerMessage(
-        EventId = 11902,
-        Level = LogLevel.Warning,
-        Message = "Rejected a remote execution, because {Max} others are already queued: event_id={Id}"
+        LogLevel.Warning,
+        "Rejected a remote execution, because {Max} others are already queued: event_id={Id}"
     )]
     private static partial void LogTooMany(ILogger logger, string id, int max);
 
     [LoggerMessage(
-        EventId = 11903,
-        Level = LogLevel.Warning,
-        Message = "A remote execution is skipped, because its event is malformed: event_id={Id} error={Fault}"
+        LogLevel.Warning,
+        "A remote execution is skipped, because its event is malformed: event_id={Id} error={Fault}"
     )]
     private static partial void LogMalformed(ILogger logger, string id, string fault);
 
-    [LoggerMessage(
-        EventId = 11904,
-        Level = LogLevel.Warning,
-        Message = "A remote execution is skipped, because its job cannot be read: key={Key}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "A remote execution is skipped, because its job cannot be read: key={Key}")]
     private static partial void LogNoJob(ILogger logger, string key);
 
-    [LoggerMessage(EventId = 11905, Level = LogLevel.Information, Message = "remote exec: session={Session}")]
+    [LoggerMessage(LogLevel.Information, "remote exec: session={Session}")]
     private static partial void LogStarts(ILogger logger, string session);
 
     [LoggerMessage(
-        EventId = 11906,
-        Level = LogLevel.Warning,
-        Message = "The results of a remote execution cannot be written. "
+        LogLevel.Warning,
+        "The results of a remote execution cannot be written. "
             + "The operator has probably stopped `praetor exec`: session={Session}"
     )]
     private static partial void LogNotReported(ILogger logger, string session);
 
-    [LoggerMessage(
-        EventId = 11907,
-        Level = LogLevel.Warning,
-        Message = "The command of a remote execution cannot be started: error={Reason}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "The command of a remote execution cannot be started: error={Reason}")]
     private static partial void LogNotStarted(ILogger logger, string reason);
 
     [LoggerMessage(
-        EventId = 11908,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in a remote execution; this is a bug, please report it: session={Session}"
+        LogLevel.Error,
+        "Unexpected exception in a remote execution; this is a bug, please report it: session={Session}"
     )]
     private static partial void LogJobFailed(ILogger logger, string session, Exception unexpected);
 }

@@ -285,9 +285,8 @@ public sealed partial class RemoteServerLink : IServerLink, IDisposable
     }
 
     [LoggerMessage(
-        EventId = 11801,
-        Level = LogLevel.Warning,
-        Message = "RPC failed to server, trying the next server: server={Server} error={Error} failed_since_last_line={Suppressed}"
+        LogLevel.Warning,
+        "RPC failed to server, trying the next server: server={Server} error={Error} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogServerFailed(ILogger logger, string server, string error, long suppressed);
 }

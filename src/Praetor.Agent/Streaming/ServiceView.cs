@@ -378,9 +378,8 @@ internal sealed partial class ServiceView(
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     [LoggerMessage(
-        EventId = 11951,
-        Level = LogLevel.Debug,
-        Message = "Streaming is not available for a service, its blocking queries go to the servers: service={Service} reason={Reason}"
+        LogLevel.Debug,
+        "Streaming is not available for a service, its blocking queries go to the servers: service={Service} reason={Reason}"
     )]
     private static partial void LogNotServed(ILogger logger, string service, string reason);
 }

@@ -112,9 +112,8 @@ public sealed partial class MetricSender
     }
 
     [LoggerMessage(
-        EventId = 11981,
-        Level = LogLevel.Warning,
-        Message = "Metrics were not sent: server={Server} error={Reason} failed_since_last_line={Suppressed}"
+        LogLevel.Warning,
+        "Metrics were not sent: server={Server} error={Reason} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogNotSent(ILogger logger, string server, string reason, long suppressed);
 

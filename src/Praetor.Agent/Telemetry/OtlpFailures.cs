@@ -17,9 +17,8 @@ public sealed partial class OtlpFailures(TimeProvider time, ILogger<OtlpFailures
     }
 
     [LoggerMessage(
-        EventId = 11982,
-        Level = LogLevel.Warning,
-        Message = "Failed to send a request to the OpenTelemetry collector: error={Reason} failed_since_last_line={Suppressed}"
+        LogLevel.Warning,
+        "Failed to send a request to the OpenTelemetry collector: error={Reason} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogNotSent(ILogger logger, string reason, long suppressed);
 }

@@ -168,27 +168,24 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         }
     }
 
-    [LoggerMessage(EventId = 11851, Level = LogLevel.Information, Message = "Updated agent's ACL token: token={Kind}")]
+    [LoggerMessage(LogLevel.Information, "Updated agent's ACL token: token={Kind}")]
     private static partial void LogUpdated(ILogger logger, AgentTokenKind kind);
 
     [LoggerMessage(
-        EventId = 11852,
-        Level = LogLevel.Warning,
-        Message = "An ACL token is both configured and persisted. The agent uses the persisted token: token={Kind}"
+        LogLevel.Warning,
+        "An ACL token is both configured and persisted. The agent uses the persisted token: token={Kind}"
     )]
     private static partial void LogOverridden(ILogger logger, AgentTokenKind kind);
 
     [LoggerMessage(
-        EventId = 11853,
-        Level = LogLevel.Error,
-        Message = "The persisted tokens cannot be read. The agent uses its configured ACL tokens and those already in use: file={File}"
+        LogLevel.Error,
+        "The persisted tokens cannot be read. The agent uses its configured ACL tokens and those already in use: file={File}"
     )]
     private static partial void LogDamaged(ILogger logger, string file);
 
     [LoggerMessage(
-        EventId = 11854,
-        Level = LogLevel.Warning,
-        Message = "The reload discarded an ACL token that was set through the API. "
+        LogLevel.Warning,
+        "The reload discarded an ACL token that was set through the API. "
             + "Set acl.enable_token_persistence to keep such tokens: token={Kind}"
     )]
     private static partial void LogDropped(ILogger logger, AgentTokenKind kind);

@@ -107,24 +107,18 @@ public sealed partial class ClusterDnsToken(
         }
     }
 
-    [LoggerMessage(
-        EventId = 11856,
-        Level = LogLevel.Information,
-        Message = "The cluster's DNS token has changed: present={IsPresent}"
-    )]
+    [LoggerMessage(LogLevel.Information, "The cluster's DNS token has changed: present={IsPresent}")]
     private static partial void LogChanged(ILogger logger, bool isPresent);
 
     [LoggerMessage(
-        EventId = 11857,
-        Level = LogLevel.Warning,
-        Message = "The servers did not give this agent the cluster's DNS token. See docs/howto/change-cluster-settings.md: error={Error}"
+        LogLevel.Warning,
+        "The servers did not give this agent the cluster's DNS token. See docs/howto/change-cluster-settings.md: error={Error}"
     )]
     private static partial void LogNotReceived(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 11858,
-        Level = LogLevel.Warning,
-        Message = "The agent cannot save the cluster's DNS token, and will request it again after a restart: error={Error}"
+        LogLevel.Warning,
+        "The agent cannot save the cluster's DNS token, and will request it again after a restart: error={Error}"
     )]
     private static partial void LogNotSaved(ILogger logger, string error);
 }

@@ -274,13 +274,12 @@ internal sealed partial class ApplyLoop
     }
 
     // HashiCorp Raft's text, which people and their log filters search for.
-    [LoggerMessage(EventId = 2018, Level = LogLevel.Information, Message = "Installed remote snapshot")]
+    [LoggerMessage(LogLevel.Information, "Installed remote snapshot")]
     private static partial void LogSnapshotInstalled(ILogger logger);
 
     [LoggerMessage(
-        EventId = 2029,
-        Level = LogLevel.Information,
-        Message = "restored user snapshot, which replaces the state of all servers: index={Index}"
+        LogLevel.Information,
+        "restored user snapshot, which replaces the state of all servers: index={Index}"
     )]
     private static partial void LogSnapshotRestored(ILogger logger, LogIndex index);
 }

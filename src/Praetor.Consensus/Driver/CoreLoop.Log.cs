@@ -5,53 +5,42 @@ namespace Praetor.Consensus.Driver;
 internal sealed partial class CoreLoop
 {
     // The texts up to the colon are HashiCorp Raft's, which people and their log filters search for.
-    [LoggerMessage(
-        EventId = 2001,
-        Level = LogLevel.Information,
-        Message = "entering follower state: term={Term} leader={Leader}"
-    )]
+    [LoggerMessage(LogLevel.Information, "entering follower state: term={Term} leader={Leader}")]
     private static partial void LogFollower(ILogger logger, ulong term, string leader);
 
-    [LoggerMessage(EventId = 2008, Level = LogLevel.Information, Message = "starting pre-vote: term={Term}")]
+    [LoggerMessage(LogLevel.Information, "starting pre-vote: term={Term}")]
     private static partial void LogPreVote(ILogger logger, ulong term);
 
-    [LoggerMessage(EventId = 2009, Level = LogLevel.Information, Message = "entering candidate state: term={Term}")]
+    [LoggerMessage(LogLevel.Information, "entering candidate state: term={Term}")]
     private static partial void LogCandidate(ILogger logger, ulong term);
 
-    [LoggerMessage(EventId = 2013, Level = LogLevel.Information, Message = "election won: term={Term}")]
+    [LoggerMessage(LogLevel.Information, "election won: term={Term}")]
     private static partial void LogElectionWon(ILogger logger, ulong term);
 
-    [LoggerMessage(EventId = 2014, Level = LogLevel.Information, Message = "entering leader state: leader={Leader}")]
+    [LoggerMessage(LogLevel.Information, "entering leader state: leader={Leader}")]
     private static partial void LogLeader(ILogger logger, ServerId leader);
 
-    [LoggerMessage(EventId = 2015, Level = LogLevel.Warning, Message = "no known peers, aborting election")]
+    [LoggerMessage(LogLevel.Warning, "no known peers, aborting election")]
     private static partial void LogNoPeers(ILogger logger);
 
     [LoggerMessage(
-        EventId = 2005,
-        Level = LogLevel.Warning,
-        Message = "The disk has not completed a write to the Raft log for {Seconds:F1} s. Writes are blocked until the disk responds"
+        LogLevel.Warning,
+        "The disk has not completed a write to the Raft log for {Seconds:F1} s. Writes are blocked until the disk responds"
     )]
     private static partial void LogDiskStalled(ILogger logger, double seconds);
 
-    [LoggerMessage(
-        EventId = 2006,
-        Level = LogLevel.Information,
-        Message = "The disk completes writes to the Raft log again"
-    )]
+    [LoggerMessage(LogLevel.Information, "The disk completes writes to the Raft log again")]
     private static partial void LogDiskRecovered(ILogger logger);
 
     [LoggerMessage(
-        EventId = 2027,
-        Level = LogLevel.Warning,
-        Message = "Rejected a Raft message from server {From}: {Reason}. Further rejections are logged at most every 10 s"
+        LogLevel.Warning,
+        "Rejected a Raft message from server {From}: {Reason}. Further rejections are logged at most every 10 s"
     )]
     private static partial void LogRejected(ILogger logger, ServerId from, string reason);
 
     [LoggerMessage(
-        EventId = 2030,
-        Level = LogLevel.Error,
-        Message = "This leader steps down: server {Follower} holds an interrupted restore and stores no entries, "
+        LogLevel.Error,
+        "This leader steps down: server {Follower} holds an interrupted restore and stores no entries, "
             + "and the other reachable servers do not form a quorum. Start the servers that are down, with their data. "
             + "If that is impossible and this message keeps repeating, "
             + "recover with a raft/peers.json that lists only this server, which has all acknowledged writes. "

@@ -42,9 +42,8 @@ internal sealed partial class DurableIndexLoop(DurableIndexFile mark, TimeProvid
     }
 
     [LoggerMessage(
-        EventId = 2012,
-        Level = LogLevel.Warning,
-        Message = "The durable index could not be saved; a loss of the newest log entries would not be detected: {Reason}"
+        LogLevel.Warning,
+        "The durable index could not be saved; a loss of the newest log entries would not be detected: {Reason}"
     )]
     private static partial void LogMarkFailed(ILogger logger, string reason);
 }

@@ -68,9 +68,8 @@ internal sealed partial class LogLoop(
     }
 
     [LoggerMessage(
-        EventId = 2028,
-        Level = LogLevel.Error,
-        Message = "The disk is full: {Reason}. Writes are blocked until you free some space. No acknowledged write is lost"
+        LogLevel.Error,
+        "The disk is full: {Reason}. Writes are blocked until you free some space. No acknowledged write is lost"
     )]
     private static partial void LogFull(ILogger logger, string reason);
 }

@@ -54,9 +54,8 @@ internal sealed partial class OldEntriesLoop(SegmentedLog log, CoreInbox inbox, 
     }
 
     [LoggerMessage(
-        EventId = 2035,
-        Level = LogLevel.Error,
-        Message = "Failed to read old Raft entries for server {Peer}, which will receive a snapshot instead: {Reason}. "
+        LogLevel.Error,
+        "Failed to read old Raft entries for server {Peer}, which will receive a snapshot instead: {Reason}. "
             + "Check this server's disk"
     )]
     private static partial void LogEntriesUnreadable(ILogger logger, ServerId peer, string reason);

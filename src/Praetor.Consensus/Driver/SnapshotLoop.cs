@@ -169,17 +169,9 @@ internal sealed partial class SnapshotLoop(
         return meta;
     }
 
-    [LoggerMessage(
-        EventId = 2011,
-        Level = LogLevel.Warning,
-        Message = "Failed to write a snapshot, so the Raft log keeps growing: {Reason}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Failed to write a snapshot, so the Raft log keeps growing: {Reason}")]
     private static partial void LogSnapshotFailed(ILogger logger, string reason);
 
-    [LoggerMessage(
-        EventId = 2010,
-        Level = LogLevel.Information,
-        Message = "Wrote snapshot {Id} of {Size} bytes in {Seconds} s"
-    )]
+    [LoggerMessage(LogLevel.Information, "Wrote snapshot {Id} of {Size} bytes in {Seconds} s")]
     private static partial void LogSnapshotTaken(ILogger logger, string id, long size, double seconds);
 }

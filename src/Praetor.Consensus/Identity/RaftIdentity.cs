@@ -105,17 +105,9 @@ public sealed partial class RaftIdentity(IDisk disk, string directory, TimeProvi
     internal void Observe(ServerConfiguration committed) =>
         _peers = [.. committed.Servers.Select(static it => it.Id).Union(_peers).Take(PeersMax)];
 
-    [LoggerMessage(
-        EventId = 2032,
-        Level = LogLevel.Information,
-        Message = "This server belongs to the Raft cluster {Id}"
-    )]
+    [LoggerMessage(LogLevel.Information, "This server belongs to the Raft cluster {Id}")]
     private static partial void LogKnown(ILogger logger, string id);
 
-    [LoggerMessage(
-        EventId = 2033,
-        Level = LogLevel.Warning,
-        Message = "The Raft cluster ID could not be saved, will retry: {Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "The Raft cluster ID could not be saved, will retry: {Error}")]
     private static partial void LogNotSaved(ILogger logger, string error);
 }

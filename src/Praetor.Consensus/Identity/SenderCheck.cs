@@ -197,9 +197,8 @@ internal sealed partial class SenderCheck(
         gossip?.Find(peer, raftPeers.Find(peer)?.Address) is { } known ? !known.SupportsPreVote : identity.Id is null;
 
     [LoggerMessage(
-        EventId = 2034,
-        Level = LogLevel.Warning,
-        Message = "Raft requests from server {Sender} at {Address} are rejected, because {Reason}. "
+        LogLevel.Warning,
+        "Raft requests from server {Sender} at {Address} are rejected, because {Reason}. "
             + "If this continues, see \"Two clusters run in one datacenter\" in docs/howto/recover-a-cluster.md"
     )]
     private static partial void LogRejected(ILogger logger, ServerId sender, string address, string reason);

@@ -78,9 +78,8 @@ internal sealed partial class LeaderProbe(
     }
 
     [LoggerMessage(
-        EventId = 2026,
-        Level = LogLevel.Warning,
-        Message = "The leader {Leader} at {Address} has closed its connections and no longer listens: starting an election"
+        LogLevel.Warning,
+        "The leader {Leader} at {Address} has closed its connections and no longer listens: starting an election"
     )]
     private static partial void LogLeaderEnded(ILogger logger, ServerId leader, string address);
 }

@@ -230,26 +230,17 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         }
     }
 
-    [LoggerMessage(
-        EventId = 2020,
-        Level = LogLevel.Debug,
-        Message = "The Raft connection to server {Peer} at {Address} ended: {Reason}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "The Raft connection to server {Peer} at {Address} ended: {Reason}")]
     private static partial void LogBroken(ILogger logger, ServerId peer, string address, string reason);
 
     [LoggerMessage(
-        EventId = 2031,
-        Level = LogLevel.Warning,
-        Message = "Server {Peer} is not at {Address}: {Reason}. Replies from that address are ignored. "
+        LogLevel.Warning,
+        "Server {Peer} is not at {Address}: {Reason}. Replies from that address are ignored. "
             + "Look in `praetor members` for an agent that claims the ID or the address of a server"
     )]
     private static partial void LogWrongServer(ILogger logger, ServerId peer, string address, string reason);
 
-    [LoggerMessage(
-        EventId = 2022,
-        Level = LogLevel.Warning,
-        Message = "Server {Peer} at {Address} rejected a Raft message: {Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Server {Peer} at {Address} rejected a Raft message: {Error}")]
     private static partial void LogRejected(ILogger logger, ServerId peer, string address, string error);
 }
 

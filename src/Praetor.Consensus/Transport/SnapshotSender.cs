@@ -90,16 +90,14 @@ internal sealed partial class SnapshotSender(
     }
 
     [LoggerMessage(
-        EventId = 2023,
-        Level = LogLevel.Information,
-        Message = "Sending snapshot {Id} of {Size} bytes to server {Peer} at {Address}, which needs entries that are no longer in the log"
+        LogLevel.Information,
+        "Sending snapshot {Id} of {Size} bytes to server {Peer} at {Address}, which needs entries that are no longer in the log"
     )]
     private static partial void LogSnapshotBegins(ILogger logger, string id, long size, ServerId peer, string address);
 
     [LoggerMessage(
-        EventId = 2024,
-        Level = LogLevel.Information,
-        Message = "Snapshot {Id} was sent to server {Peer}: installed {IsInstalled}, after {Seconds:F1} s"
+        LogLevel.Information,
+        "Snapshot {Id} was sent to server {Peer}: installed {IsInstalled}, after {Seconds:F1} s"
     )]
     private static partial void LogSnapshotSent(
         ILogger logger,
@@ -110,9 +108,8 @@ internal sealed partial class SnapshotSender(
     );
 
     [LoggerMessage(
-        EventId = 2025,
-        Level = LogLevel.Warning,
-        Message = "Snapshot {Id} could not be sent to server {Peer} at {Address}, will retry: {Reason}"
+        LogLevel.Warning,
+        "Snapshot {Id} could not be sent to server {Peer} at {Address}, will retry: {Reason}"
     )]
     private static partial void LogSnapshotBroken(
         ILogger logger,

@@ -73,6 +73,6 @@ internal sealed partial class PendingResponses(ILogger<PendingResponses> logger)
         }
     }
 
-    [LoggerMessage(EventId = 10003, Level = LogLevel.Debug, Message = "Answering a DNS query failed")]
+    [LoggerMessage(LogLevel.Debug, "Answering a DNS query failed")]
     private static partial void LogResponseFailed(ILogger logger, Exception failure);
 }

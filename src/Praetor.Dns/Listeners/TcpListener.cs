@@ -211,9 +211,9 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
         }
     }
 
-    [LoggerMessage(EventId = 10004, Level = LogLevel.Warning, Message = "A DNS connection could not be accepted")]
+    [LoggerMessage(LogLevel.Warning, "A DNS connection could not be accepted")]
     private static partial void LogAcceptFailed(ILogger logger, SocketException failure);
 
-    [LoggerMessage(EventId = 10005, Level = LogLevel.Trace, Message = "A DNS connection ended")]
+    [LoggerMessage(LogLevel.Trace, "A DNS connection ended")]
     private static partial void LogConnectionEnded(ILogger logger, Exception end);
 }

@@ -167,25 +167,13 @@ internal sealed partial class UdpListener(
         return copy;
     }
 
-    [LoggerMessage(
-        EventId = 10001,
-        Level = LogLevel.Debug,
-        Message = "Failed to receive a DNS query or to send its response"
-    )]
+    [LoggerMessage(LogLevel.Debug, "Failed to receive a DNS query or to send its response")]
     private static partial void LogPacketFailed(ILogger logger, SocketException failure);
 
-    [LoggerMessage(
-        EventId = 10006,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception while handling a DNS query; this is a bug, please report it"
-    )]
+    [LoggerMessage(LogLevel.Error, "Unexpected exception while handling a DNS query; this is a bug, please report it")]
     private static partial void LogResponseFaulted(ILogger logger, Exception fault);
 
-    [LoggerMessage(
-        EventId = 10002,
-        Level = LogLevel.Debug,
-        Message = "A DNS query was dropped: too many queries wait for servers"
-    )]
+    [LoggerMessage(LogLevel.Debug, "A DNS query was dropped: too many queries wait for servers")]
     private static partial void LogTooManyWait(ILogger logger);
 
     private sealed record PendingPacket(

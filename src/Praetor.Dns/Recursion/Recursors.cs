@@ -122,23 +122,18 @@ internal sealed partial class Recursors(DnsSeams seams)
         }
     }
 
-    [LoggerMessage(EventId = 10007, Level = LogLevel.Debug, Message = "Recursor {Server} responded with {Code}")]
+    [LoggerMessage(LogLevel.Debug, "Recursor {Server} responded with {Code}")]
     private static partial void LogRejected(ILogger logger, EndPoint server, ResponseCode code);
 
-    [LoggerMessage(
-        EventId = 10008,
-        Level = LogLevel.Debug,
-        Message = "Recursor {Server} did not respond within {Timeout}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "Recursor {Server} did not respond within {Timeout}")]
     private static partial void LogTimedOut(ILogger logger, EndPoint server, TimeSpan timeout);
 
-    [LoggerMessage(EventId = 10009, Level = LogLevel.Debug, Message = "Failed to query recursor {Server}: {Reason}")]
+    [LoggerMessage(LogLevel.Debug, "Failed to query recursor {Server}: {Reason}")]
     private static partial void LogFailed(ILogger logger, EndPoint server, string reason);
 
     [LoggerMessage(
-        EventId = 10010,
-        Level = LogLevel.Warning,
-        Message = "No recursor responded to {Count} DNS queries. Set the log level to debug to see the reasons"
+        LogLevel.Warning,
+        "No recursor responded to {Count} DNS queries. Set the log level to debug to see the reasons"
     )]
     private static partial void LogUnanswered(ILogger logger, long count);
 }

@@ -100,24 +100,18 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
     }
 
     [LoggerMessage(
-        EventId = 1001,
-        Level = LogLevel.Critical,
-        Message = "Unexpected exception in the loop {Name}. The process will exit. This is a bug, please report it"
+        LogLevel.Critical,
+        "Unexpected exception in the loop {Name}. The process will exit. This is a bug, please report it"
     )]
     private static partial void LogLoopDied(ILogger logger, string name, Exception unexpected);
 
     [LoggerMessage(
-        EventId = 1002,
-        Level = LogLevel.Error,
-        Message = "The disk failed or is full: {Reason}. The process will exit (loop {Name}). "
+        LogLevel.Error,
+        "The disk failed or is full: {Reason}. The process will exit (loop {Name}). "
             + "No acknowledged write is lost. Free space or repair the disk, and start the process again"
     )]
     private static partial void LogDiskFailed(ILogger logger, string reason, string name);
 
-    [LoggerMessage(
-        EventId = 1003,
-        Level = LogLevel.Error,
-        Message = "The data on the disk is corrupt: {Reason}. The process will exit (loop {Name})"
-    )]
+    [LoggerMessage(LogLevel.Error, "The data on the disk is corrupt: {Reason}. The process will exit (loop {Name})")]
     private static partial void LogDiskCorrupt(ILogger logger, string reason, string name);
 }

@@ -58,9 +58,8 @@ public sealed partial class ChildTasks(ILogger logger)
     }
 
     [LoggerMessage(
-        EventId = 1005,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in a task that a request began; this is a bug, please report it"
+        LogLevel.Error,
+        "Unexpected exception in a task that a request began; this is a bug, please report it"
     )]
     private static partial void LogTaskFailed(ILogger logger, Exception unexpected);
 }

@@ -43,9 +43,8 @@ public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time
     }
 
     [LoggerMessage(
-        EventId = 1004,
-        Level = LogLevel.Warning,
-        Message = "Refused {Count} connections: nearly all of the {Max} file descriptors that this process may open are in use. "
+        LogLevel.Warning,
+        "Refused {Count} connections: nearly all of the {Max} file descriptors that this process may open are in use. "
             + "Raise the limit (ulimit -n, or LimitNOFILE= of systemd)"
     )]
     private static partial void LogRejected(ILogger logger, int max, long count);

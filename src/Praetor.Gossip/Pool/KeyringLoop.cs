@@ -51,9 +51,8 @@ internal sealed partial class KeyringLoop(PoolOptions options, PoolInbox inbox, 
     }
 
     [LoggerMessage(
-        EventId = 3015,
-        Level = LogLevel.Error,
-        Message = "serf: {Pool}: the keyring file cannot be written: {Reason}. The keyring request failed, "
+        LogLevel.Error,
+        "serf: {Pool}: the keyring file cannot be written: {Reason}. The keyring request failed, "
             + "and the change will be lost when this agent restarts. Repair the disk and repeat the request"
     )]
     private static partial void LogKeysNotKept(ILogger logger, string pool, string reason);

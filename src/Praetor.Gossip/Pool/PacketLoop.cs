@@ -95,9 +95,8 @@ internal sealed partial class PacketLoop(
     }
 
     [LoggerMessage(
-        EventId = 3011,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: a packet from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
+        LogLevel.Warning,
+        "serf: {Pool}: a packet from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
     )]
     private static partial void LogPacketRejected(
         ILogger logger,
@@ -108,9 +107,8 @@ internal sealed partial class PacketLoop(
     );
 
     [LoggerMessage(
-        EventId = 3012,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: handler queue full, dropping packets ({Before} similar messages suppressed). The host is overloaded"
+        LogLevel.Warning,
+        "serf: {Pool}: handler queue full, dropping packets ({Before} similar messages suppressed). The host is overloaded"
     )]
     private static partial void LogQueueFull(ILogger logger, string pool, long before);
 }

@@ -60,109 +60,77 @@ internal sealed partial class PoolLoop
         }
     }
 
-    [LoggerMessage(
-        EventId = 3001,
-        Level = LogLevel.Information,
-        Message = "serf: {Pool}: EventMemberJoin: {Member} {Address}"
-    )]
+    [LoggerMessage(LogLevel.Information, "serf: {Pool}: EventMemberJoin: {Member} {Address}")]
     private static partial void LogMemberJoined(ILogger logger, string pool, string member, IPAddress address);
 
-    [LoggerMessage(
-        EventId = 3002,
-        Level = LogLevel.Information,
-        Message = "serf: {Pool}: EventMemberLeave: {Member} {Address}"
-    )]
+    [LoggerMessage(LogLevel.Information, "serf: {Pool}: EventMemberLeave: {Member} {Address}")]
     private static partial void LogMemberLeft(ILogger logger, string pool, string member, IPAddress address);
 
-    [LoggerMessage(
-        EventId = 3003,
-        Level = LogLevel.Information,
-        Message = "serf: {Pool}: EventMemberFailed: {Member} {Address}"
-    )]
+    [LoggerMessage(LogLevel.Information, "serf: {Pool}: EventMemberFailed: {Member} {Address}")]
     private static partial void LogMemberFailed(ILogger logger, string pool, string member, IPAddress address);
 
-    [LoggerMessage(EventId = 3004, Level = LogLevel.Information, Message = "serf: {Pool}: EventMemberReap: {Member}")]
+    [LoggerMessage(LogLevel.Information, "serf: {Pool}: EventMemberReap: {Member}")]
     private static partial void LogMemberReaped(ILogger logger, string pool, string member);
 
-    [LoggerMessage(
-        EventId = 3006,
-        Level = LogLevel.Debug,
-        Message = "memberlist: {Pool}: suspect {Member}: no acks received"
-    )]
+    [LoggerMessage(LogLevel.Debug, "memberlist: {Pool}: suspect {Member}: no acks received")]
     private static partial void LogSuspected(ILogger logger, string pool, string member);
 
     [LoggerMessage(
-        EventId = 3007,
-        Level = LogLevel.Information,
-        Message = "memberlist: {Pool}: {Member} has failed: suspicion timeout reached ({Detail})"
+        LogLevel.Information,
+        "memberlist: {Pool}: {Member} has failed: suspicion timeout reached ({Detail})"
     )]
     private static partial void LogDeclaredDead(ILogger logger, string pool, string member, string detail);
 
     [LoggerMessage(
-        EventId = 3008,
-        Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: Refuting {Claim} (from: {Member}). "
+        LogLevel.Warning,
+        "memberlist: {Pool}: Refuting {Claim} (from: {Member}). "
             + "Packets between that member and this agent are being lost, or one of the two hosts is overloaded"
     )]
     private static partial void LogRefuted(ILogger logger, string pool, string claim, string member);
 
     [LoggerMessage(
-        EventId = 3090,
-        Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: Refuting {Claim} about this agent in another member's state. "
+        LogLevel.Warning,
+        "memberlist: {Pool}: Refuting {Claim} about this agent in another member's state. "
             + "This is normal after a restart or a network partition"
     )]
     private static partial void LogRefutedOldState(ILogger logger, string pool, string claim);
 
     [LoggerMessage(
-        EventId = 3009,
-        Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: {Member} responds over TCP but not over UDP. "
+        LogLevel.Warning,
+        "memberlist: {Pool}: {Member} responds over TCP but not over UDP. "
             + "Check that the firewall allows both protocols on its gossip port"
     )]
     private static partial void LogOnlyStreamsPass(ILogger logger, string pool, string member);
 
     [LoggerMessage(
-        EventId = 3062,
-        Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: {Member} does not respond to gossip packets, so the agent reopens the connection. "
+        LogLevel.Warning,
+        "memberlist: {Pool}: {Member} does not respond to gossip packets, so the agent reopens the connection. "
             + "A mesh gateway may be unresponsive"
     )]
     private static partial void LogTunnelReplaced(ILogger logger, string pool, string member);
 
     [LoggerMessage(
-        EventId = 3010,
-        Level = LogLevel.Error,
-        Message = "memberlist: {Pool}: two members use the name {Member} ({Detail}); change the node_name of one of them. "
+        LogLevel.Error,
+        "memberlist: {Pool}: two members use the name {Member} ({Detail}); change the node_name of one of them. "
             + "If one is a copy of a server, see \"The cluster has two histories\" in docs/howto/recover-a-cluster.md instead"
     )]
     private static partial void LogNameConflict(ILogger logger, string pool, string member, string detail);
 
-    [LoggerMessage(
-        EventId = 3013,
-        Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: a push/pull sync was rejected: {Reason}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "memberlist: {Pool}: a push/pull sync was rejected: {Reason}")]
     private static partial void LogMergeRejected(ILogger logger, string pool, string reason);
 
-    [LoggerMessage(
-        EventId = 3014,
-        Level = LogLevel.Error,
-        Message = "memberlist: {Pool}: the member list is full; {Member} is not added"
-    )]
+    [LoggerMessage(LogLevel.Error, "memberlist: {Pool}: the member list is full; {Member} is not added")]
     private static partial void LogTooManyNodes(ILogger logger, string pool, string member);
 
     [LoggerMessage(
-        EventId = 3016,
-        Level = LogLevel.Error,
-        Message = "serf: {Pool}: an event was dropped because the event queue is full ({Before} similar messages suppressed)"
+        LogLevel.Error,
+        "serf: {Pool}: an event was dropped because the event queue is full ({Before} similar messages suppressed)"
     )]
     private static partial void LogEventsLost(ILogger logger, string pool, long before);
 
     [LoggerMessage(
-        EventId = 3091,
-        Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: Member '{Member}' has conflicting node ID {Detail}, and is not admitted. "
+        LogLevel.Warning,
+        "memberlist: {Pool}: Member '{Member}' has conflicting node ID {Detail}, and is not admitted. "
             + "If its host was cloned from another node, stop its agent and delete its data directory"
     )]
     private static partial void LogIdConflict(ILogger logger, string pool, string member, string detail);

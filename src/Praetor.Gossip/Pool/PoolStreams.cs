@@ -347,9 +347,8 @@ internal sealed partial class PoolStreams(
     }
 
     [LoggerMessage(
-        EventId = 3021,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: a stream from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
+        LogLevel.Warning,
+        "serf: {Pool}: a stream from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
     )]
     private static partial void LogStreamRejected(
         ILogger logger,
@@ -359,28 +358,25 @@ internal sealed partial class PoolStreams(
         long before
     );
 
-    [LoggerMessage(EventId = 3022, Level = LogLevel.Debug, Message = "serf: {Pool}: a stream from {From} ended early")]
+    [LoggerMessage(LogLevel.Debug, "serf: {Pool}: a stream from {From} ended early")]
     private static partial void LogStreamEnded(ILogger logger, string pool, IPEndPoint from, Exception reason);
 
     [LoggerMessage(
-        EventId = 3023,
-        Level = LogLevel.Error,
-        Message = "serf: {Pool}: unexpected exception on a stream to {To}; this is a bug, please report it"
+        LogLevel.Error,
+        "serf: {Pool}: unexpected exception on a stream to {To}; this is a bug, please report it"
     )]
     private static partial void LogStreamFailed(ILogger logger, string pool, GossipAddress to, Exception unexpected);
 
     [LoggerMessage(
-        EventId = 3025,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: too many open streams, closed a stream from {From} ({Before} similar messages suppressed). "
+        LogLevel.Warning,
+        "serf: {Pool}: too many open streams, closed a stream from {From} ({Before} similar messages suppressed). "
             + "Check which clients connect to the gossip port"
     )]
     private static partial void LogCrowded(ILogger logger, string pool, IPAddress from, long before);
 
     [LoggerMessage(
-        EventId = 3024,
-        Level = LogLevel.Error,
-        Message = "serf: {Pool}: unexpected exception on a stream from {From}; this is a bug, please report it"
+        LogLevel.Error,
+        "serf: {Pool}: unexpected exception on a stream from {From}; this is a bug, please report it"
     )]
     private static partial void LogStreamDied(ILogger logger, string pool, IPEndPoint from, Exception unexpected);
 }

@@ -54,16 +54,14 @@ internal sealed partial class QueueWatch(SerfCore core, string pool, ProtocolMet
     }
 
     [LoggerMessage(
-        EventId = 3041,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: Queue depth: {Depth} messages are waiting to be broadcast. Fire fewer events, or change tags less often"
+        LogLevel.Warning,
+        "serf: {Pool}: Queue depth: {Depth} messages are waiting to be broadcast. Fire fewer events, or change tags less often"
     )]
     private static partial void LogQueueLong(ILogger logger, string pool, int depth);
 
     [LoggerMessage(
-        EventId = 3042,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: {Count} messages were dropped from full broadcast queues, "
+        LogLevel.Warning,
+        "serf: {Pool}: {Count} messages were dropped from full broadcast queues, "
             + "starting with the messages that had been sent most often"
     )]
     private static partial void LogDropped(ILogger logger, string pool, long count);

@@ -148,24 +148,15 @@ internal sealed partial class Rejoin(
         return addresses;
     }
 
-    [LoggerMessage(
-        EventId = 3051,
-        Level = LogLevel.Information,
-        Message = "serf: {Pool}: Re-joined to previously known node: {Address}"
-    )]
+    [LoggerMessage(LogLevel.Information, "serf: {Pool}: Re-joined to previously known node: {Address}")]
     private static partial void LogRejoined(ILogger logger, string pool, string address);
 
-    [LoggerMessage(
-        EventId = 3052,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: Failed to re-join any previously known node"
-    )]
+    [LoggerMessage(LogLevel.Warning, "serf: {Pool}: Failed to re-join any previously known node")]
     private static partial void LogNotRejoined(ILogger logger, string pool);
 
     [LoggerMessage(
-        EventId = 3053,
-        Level = LogLevel.Information,
-        Message = "serf: {Pool}: nothing listens at this member's previous address {Address}: announcing the move"
+        LogLevel.Information,
+        "serf: {Pool}: nothing listens at this member's previous address {Address}: announcing the move"
     )]
     private static partial void LogMoved(ILogger logger, string pool, GossipAddress address);
 }

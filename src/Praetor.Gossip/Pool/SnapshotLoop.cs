@@ -99,9 +99,8 @@ internal sealed partial class SnapshotLoop(
     }
 
     [LoggerMessage(
-        EventId = 3031,
-        Level = LogLevel.Error,
-        Message = "serf: {Pool}: the gossip snapshot cannot be written: {Reason}. After a restart this agent may not "
+        LogLevel.Error,
+        "serf: {Pool}: the gossip snapshot cannot be written: {Reason}. After a restart this agent may not "
             + "rejoin its pool by itself; repair the disk"
     )]
     private static partial void LogNotWritten(ILogger logger, string pool, string reason);

@@ -118,9 +118,8 @@ internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, T
     }
 
     [LoggerMessage(
-        EventId = 3060,
-        Level = LogLevel.Warning,
-        Message = "serf: {Pool}: cannot send packets to {Node}: {Reason} ({Before} similar messages suppressed)"
+        LogLevel.Warning,
+        "serf: {Pool}: cannot send packets to {Node}: {Reason} ({Before} similar messages suppressed)"
     )]
     private static partial void LogFailed(ILogger logger, string pool, string node, string reason, long before);
 }

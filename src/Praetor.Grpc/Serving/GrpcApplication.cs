@@ -200,9 +200,8 @@ internal sealed partial class GrpcApplication(
     }
 
     [LoggerMessage(
-        EventId = 14001,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in a gRPC call; this is a bug, please report it: method={Method}"
+        LogLevel.Error,
+        "Unexpected exception in a gRPC call; this is a bug, please report it: method={Method}"
     )]
     private static partial void LogCallFailed(ILogger logger, string? method, Exception unexpected);
 }

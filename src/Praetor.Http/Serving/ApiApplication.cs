@@ -377,9 +377,8 @@ internal sealed partial class ApiApplication(
     }
 
     [LoggerMessage(
-        EventId = 9001,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception while handling a {Method} request; this is a bug, please report it"
+        LogLevel.Error,
+        "Unexpected exception while handling a {Method} request; this is a bug, please report it"
     )]
     private static partial void LogRequestFailed(ILogger logger, string method, Exception unexpected);
 }

@@ -84,9 +84,8 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
     }
 
     [LoggerMessage(
-        EventId = 9012,
-        Level = LogLevel.Warning,
-        Message = "rejecting HTTP conn because http_max_conns_per_client exceeded: from={Client} rejected_since_last_line={Suppressed}"
+        LogLevel.Warning,
+        "rejecting HTTP conn because http_max_conns_per_client exceeded: from={Client} rejected_since_last_line={Suppressed}"
     )]
     private static partial void LogRejected(ILogger logger, IPAddress client, long suppressed);
 }

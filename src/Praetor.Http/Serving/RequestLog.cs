@@ -70,9 +70,8 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     }
 
     [LoggerMessage(
-        EventId = 9010,
-        Level = LogLevel.Error,
-        Message = "Request error: method={Method} url={Url} from={Source} error={Error} failed_since_last_line={Suppressed}"
+        LogLevel.Error,
+        "Request error: method={Method} url={Url} from={Source} error={Error} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogError(
         ILogger logger,
@@ -84,9 +83,8 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     );
 
     [LoggerMessage(
-        EventId = 9011,
-        Level = LogLevel.Debug,
-        Message = "Request finished: method={Method} url={Url} from={Source} latency={Latency} status={Status}"
+        LogLevel.Debug,
+        "Request finished: method={Method} url={Url} from={Source} latency={Latency} status={Status}"
     )]
     private static partial void LogFinished(
         ILogger logger,

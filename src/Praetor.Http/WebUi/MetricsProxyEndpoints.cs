@@ -114,11 +114,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
         }
     }
 
-    [LoggerMessage(
-        EventId = 9040,
-        Level = LogLevel.Warning,
-        Message = "The metrics backend did not respond: error={Reason}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "The metrics backend did not respond: error={Reason}")]
     private static partial void LogBackendFailed(ILogger logger, string reason);
 
     private static async ValueTask RespondAsync(ApiExchange exchange, HttpResponseMessage response)

@@ -159,11 +159,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
         );
     }
 
-    [LoggerMessage(
-        EventId = 9041,
-        Level = LogLevel.Error,
-        Message = "A file of ui_config.metrics_provider_files cannot be read: error={Reason}"
-    )]
+    [LoggerMessage(LogLevel.Error, "A file of ui_config.metrics_provider_files cannot be read: error={Reason}")]
     private static partial void LogScriptUnreadable(ILogger logger, string reason);
 
     private static ValueTask RespondNotFoundAsync(ApiExchange exchange) =>

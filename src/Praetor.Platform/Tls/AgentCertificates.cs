@@ -177,47 +177,38 @@ public sealed partial class AgentCertificates(
         }
     }
 
-    [LoggerMessage(
-        EventId = 15001,
-        Level = LogLevel.Information,
-        Message = "TLS certificates were reloaded because their files changed"
-    )]
+    [LoggerMessage(LogLevel.Information, "TLS certificates were reloaded because their files changed")]
     private static partial void LogReloaded(ILogger logger);
 
     [LoggerMessage(
-        EventId = 15002,
-        Level = LogLevel.Error,
-        Message = "The TLS certificate files changed and cannot be used. "
+        LogLevel.Error,
+        "The TLS certificate files changed and cannot be used. "
             + "The old certificates stay in use until you correct the files: error={Error}"
     )]
     private static partial void LogNotReloaded(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 15003,
-        Level = LogLevel.Warning,
-        Message = "A TLS certificate of this agent or of its CA will expire soon. Replace the certificate file: subject={Subject} valid={Valid}"
+        LogLevel.Warning,
+        "A TLS certificate of this agent or of its CA will expire soon. Replace the certificate file: subject={Subject} valid={Valid}"
     )]
     private static partial void LogExpiresSoon(ILogger logger, string subject, string valid);
 
     [LoggerMessage(
-        EventId = 15004,
-        Level = LogLevel.Error,
-        Message = "A TLS certificate of this agent or of its CA has expired or is not yet valid, so new connections fail. "
+        LogLevel.Error,
+        "A TLS certificate of this agent or of its CA has expired or is not yet valid, so new connections fail. "
             + "Replace the certificate file, or correct the clock: subject={Subject} valid={Valid}"
     )]
     private static partial void LogNotValid(ILogger logger, string subject, string valid);
 
     [LoggerMessage(
-        EventId = 15005,
-        Level = LogLevel.Warning,
-        Message = "Skipped a damaged certificate in the CA file. Remove or replace that certificate: error={Error}"
+        LogLevel.Warning,
+        "Skipped a damaged certificate in the CA file. Remove or replace that certificate: error={Error}"
     )]
     private static partial void LogCASkipped(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 15008,
-        Level = LogLevel.Warning,
-        Message = "Omitted a certificate from the TLS chain, because OpenSSL rejects its key or signature as too weak. "
+        LogLevel.Warning,
+        "Omitted a certificate from the TLS chain, because OpenSSL rejects its key or signature as too weak. "
             + "Remove that certificate from the file: file={File} subject={Subject}"
     )]
     private static partial void LogChainCertificateOmitted(ILogger logger, string file, string subject);

@@ -114,17 +114,12 @@ public sealed partial class ServerCertificate(
         await ReplacedFile.WriteAsync(new FileDisk(file.DirectoryName ?? "."), file.Name, Encoding.UTF8.GetBytes(text));
     }
 
-    [LoggerMessage(
-        EventId = 15006,
-        Level = LogLevel.Information,
-        Message = "This server has issued itself a new certificate: file={File}"
-    )]
+    [LoggerMessage(LogLevel.Information, "This server has issued itself a new certificate: file={File}")]
     private static partial void LogIssued(ILogger logger, string file);
 
     [LoggerMessage(
-        EventId = 15007,
-        Level = LogLevel.Error,
-        Message = "This server cannot issue its certificate, will retry in an hour; check ca_file, cert_file and machines.ca_key_file: error={Error}"
+        LogLevel.Error,
+        "This server cannot issue its certificate, will retry in an hour; check ca_file, cert_file and machines.ca_key_file: error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string error);
 }

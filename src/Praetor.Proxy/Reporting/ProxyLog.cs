@@ -99,45 +99,34 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
             && _byKind.GetOrAdd(kind, _ => new RateLimitedLog(time, Interval, CausesOfKindMax)).IsDue(out _);
     }
 
-    [LoggerMessage(EventId = 22001, Level = LogLevel.Warning, Message = "{Cause}: count={Count} proxy={Proxy}")]
+    [LoggerMessage(LogLevel.Warning, "{Cause}: count={Count} proxy={Proxy}")]
     private static partial void LogFailed(ILogger logger, string cause, long count, string proxy);
 
-    [LoggerMessage(EventId = 22002, Level = LogLevel.Warning, Message = "{Limitation}: proxy={Proxy}")]
+    [LoggerMessage(LogLevel.Warning, "{Limitation}: proxy={Proxy}")]
     private static partial void LogNote(ILogger logger, string limitation, string proxy);
 
     [LoggerMessage(
-        EventId = 22003,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception for a connection or a resource; this is a bug, please report it: proxy={Proxy}"
+        LogLevel.Error,
+        "Unexpected exception for a connection or a resource; this is a bug, please report it: proxy={Proxy}"
     )]
     private static partial void LogUnexpected(ILogger logger, string proxy, Exception unexpected);
 
     [LoggerMessage(
-        EventId = 22004,
-        Level = LogLevel.Error,
-        Message = "Rejected {Resource}, so its traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
+        LogLevel.Error,
+        "Rejected {Resource}, so its traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
     )]
     private static partial void LogRejected(ILogger logger, string resource, string reason, string proxy);
 
-    [LoggerMessage(
-        EventId = 22005,
-        Level = LogLevel.Information,
-        Message = "Listening: address={Address} proxy={Proxy}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Listening: address={Address} proxy={Proxy}")]
     private static partial void LogListening(ILogger logger, EndPoint address, string proxy);
 
     [LoggerMessage(
-        EventId = 22006,
-        Level = LogLevel.Warning,
-        Message = "Another process listens on {Address} with the same proxy ID, and receives some of the connections. "
+        LogLevel.Warning,
+        "Another process listens on {Address} with the same proxy ID, and receives some of the connections. "
             + "This is normal during a reload. Otherwise, stop the older process: proxy={Proxy}"
     )]
     private static partial void LogSharesPort(ILogger logger, EndPoint address, string proxy);
 
-    [LoggerMessage(
-        EventId = 22007,
-        Level = LogLevel.Information,
-        Message = "The configuration comes from {Source}: proxy={Proxy}"
-    )]
+    [LoggerMessage(LogLevel.Information, "The configuration comes from {Source}: proxy={Proxy}")]
     private static partial void LogConfigured(ILogger logger, string source, string proxy);
 }

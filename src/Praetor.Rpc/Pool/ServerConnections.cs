@@ -435,11 +435,7 @@ public sealed partial class ServerConnections(
         }
     }
 
-    [LoggerMessage(
-        EventId = 13101,
-        Level = LogLevel.Debug,
-        Message = "RPC failed to server: method={Method} server={Server} error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "RPC failed to server: method={Method} server={Server} error={Error}")]
     private static partial void LogCallFailed(ILogger logger, string method, string server, string error);
 
     /// <summary>Counts as a call of its connection until it is disposed.</summary>

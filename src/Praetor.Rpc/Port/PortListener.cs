@@ -166,17 +166,12 @@ public sealed partial class PortListener(
         }
     }
 
-    [LoggerMessage(
-        EventId = 13001,
-        Level = LogLevel.Error,
-        Message = "failed to accept {Protocol} conn: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Error, "failed to accept {Protocol} conn: error={Error}")]
     private static partial void LogNotAccepted(ILogger logger, string protocol, string error);
 
     [LoggerMessage(
-        EventId = 13002,
-        Level = LogLevel.Warning,
-        Message = "{Protocol} connection failed: from={Client} error={Error} suppressed={Suppressed}"
+        LogLevel.Warning,
+        "{Protocol} connection failed: from={Client} error={Error} suppressed={Suppressed}"
     )]
     private static partial void LogConnectionFailed(
         ILogger logger,
@@ -187,9 +182,8 @@ public sealed partial class PortListener(
     );
 
     [LoggerMessage(
-        EventId = 13004,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception on a connection for {Protocol}; this is a bug, please report it: from={Client}"
+        LogLevel.Error,
+        "Unexpected exception on a connection for {Protocol}; this is a bug, please report it: from={Client}"
     )]
     private static partial void LogConnectionFaulted(
         ILogger logger,
@@ -199,9 +193,8 @@ public sealed partial class PortListener(
     );
 
     [LoggerMessage(
-        EventId = 13006,
-        Level = LogLevel.Warning,
-        Message = "rejecting {Protocol} conn because {Limit} exceeded: from={Client} rejected_since_last_line={Suppressed}"
+        LogLevel.Warning,
+        "rejecting {Protocol} conn because {Limit} exceeded: from={Client} rejected_since_last_line={Suppressed}"
     )]
     private static partial void LogTooMany(
         ILogger logger,

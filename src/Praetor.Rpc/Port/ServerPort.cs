@@ -335,13 +335,9 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private CallAdmission CreateAdmission(IPAddress client) => new(options.Queue, client, options.AuthorizeLarge, time);
 
-    [LoggerMessage(
-        EventId = 13005,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in an RPC; this is a bug, please report it"
-    )]
+    [LoggerMessage(LogLevel.Error, "Unexpected exception in an RPC; this is a bug, please report it")]
     private static partial void LogStreamFaulted(ILogger logger, Exception fault);
 
-    [LoggerMessage(EventId = 13003, Level = LogLevel.Debug, Message = "RPC stream failed: error={Error}")]
+    [LoggerMessage(LogLevel.Debug, "RPC stream failed: error={Error}")]
     private static partial void LogStreamFailed(ILogger logger, string error);
 }

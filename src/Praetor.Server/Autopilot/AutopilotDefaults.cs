@@ -40,10 +40,6 @@ internal sealed partial class AutopilotDefaults(
         }
     }
 
-    [LoggerMessage(
-        EventId = 5113,
-        Level = LogLevel.Warning,
-        Message = "could not write the default autopilot configuration, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not write the default autopilot configuration, will retry: error={Error}")]
     private static partial void LogNoAutopilotConfig(ILogger logger, string error);
 }

@@ -174,37 +174,32 @@ internal sealed partial class AutopilotDuty(
     }
 
     [LoggerMessage(
-        EventId = 5425,
-        Level = LogLevel.Information,
-        Message = "removing failed server from the Raft configuration. Its node stays in the catalog until its sessions with a TTL have expired: name={Name} id={Id} address={Address}"
+        LogLevel.Information,
+        "removing failed server from the Raft configuration. Its node stays in the catalog until its sessions with a TTL have expired: name={Name} id={Id} address={Address}"
     )]
     private static partial void LogKeepsNode(ILogger logger, string name, ServerId id, string address);
 
     [LoggerMessage(
-        EventId = 5421,
-        Level = LogLevel.Information,
-        Message = "autopilot is changing the voting status of a server: id={Id} address={Address} suffrage={Suffrage}"
+        LogLevel.Information,
+        "autopilot is changing the voting status of a server: id={Id} address={Address} suffrage={Suffrage}"
     )]
     private static partial void LogChangesSuffrage(ILogger logger, ServerId id, string address, Suffrage suffrage);
 
     [LoggerMessage(
-        EventId = 5422,
-        Level = LogLevel.Information,
-        Message = "Attempting removal of failed server node: name={Name} id={Id} address={Address}"
+        LogLevel.Information,
+        "Attempting removal of failed server node: name={Name} id={Id} address={Address}"
     )]
     private static partial void LogRemovesFailed(ILogger logger, string name, ServerId id, string address);
 
     [LoggerMessage(
-        EventId = 5423,
-        Level = LogLevel.Information,
-        Message = "removing stale server, which is not a member of the cluster and does not respond: id={Id} address={Address}"
+        LogLevel.Information,
+        "removing stale server, which is not a member of the cluster and does not respond: id={Id} address={Address}"
     )]
     private static partial void LogRemovesStale(ILogger logger, ServerId id, string address);
 
     [LoggerMessage(
-        EventId = 5424,
-        Level = LogLevel.Warning,
-        Message = "autopilot failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
+        LogLevel.Warning,
+        "autopilot failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
     )]
     private static partial void LogNotChanged(ILogger logger, ServerId id, string address, ClusterChangeStatus status);
 }

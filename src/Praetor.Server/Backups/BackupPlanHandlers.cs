@@ -145,10 +145,6 @@ internal sealed partial class BackupPlanHandlers(
         ?? await proposals.WriteBetweenRestoresAsync(command, caller.Author, cancellationToken)
         ?? RpcResult.Success(EmptyReply.Empty);
 
-    [LoggerMessage(
-        EventId = 5978,
-        Level = LogLevel.Information,
-        Message = "The cluster has a new recovery key: publicKey={PublicKey}"
-    )]
+    [LoggerMessage(LogLevel.Information, "The cluster has a new recovery key: publicKey={PublicKey}")]
     private static partial void LogRecoveryKey(ILogger logger, string publicKey);
 }

@@ -155,20 +155,12 @@ internal sealed partial class LeaderBackups(
         }
     }
 
-    [LoggerMessage(
-        EventId = 5973,
-        Level = LogLevel.Information,
-        Message = "The leader takes automatic backups: location={Location} interval={Interval}"
-    )]
+    [LoggerMessage(LogLevel.Information, "The leader takes automatic backups: location={Location} interval={Interval}")]
     private static partial void LogPlan(ILogger logger, BackupPlace location, GoDuration interval);
 
-    [LoggerMessage(EventId = 5971, Level = LogLevel.Information, Message = "Saved and verified the backup {Address}")]
+    [LoggerMessage(LogLevel.Information, "Saved and verified the backup {Address}")]
     private static partial void LogSaved(ILogger logger, string address);
 
-    [LoggerMessage(
-        EventId = 5972,
-        Level = LogLevel.Warning,
-        Message = "{Failure}. The leader will retry. See docs/howto/take-backups.md"
-    )]
+    [LoggerMessage(LogLevel.Warning, "{Failure}. The leader will retry. See docs/howto/take-backups.md")]
     private static partial void LogFailed(ILogger logger, string failure);
 }

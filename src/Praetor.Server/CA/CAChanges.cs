@@ -318,16 +318,14 @@ internal sealed partial class CAChanges(
     }
 
     [LoggerMessage(
-        EventId = 5501,
-        Level = LogLevel.Information,
-        Message = "the certificate authority signs with a new certificate: root={Root} signing_key_id={KeyId}"
+        LogLevel.Information,
+        "the certificate authority signs with a new certificate: root={Root} signing_key_id={KeyId}"
     )]
     private static partial void LogSigningKey(ILogger logger, string root, string keyId);
 
     [LoggerMessage(
-        EventId = 5503,
-        Level = LogLevel.Warning,
-        Message = "could not delete the Vault mount of the old intermediate certificate. Delete the mount manually: error={Error}"
+        LogLevel.Warning,
+        "could not delete the Vault mount of the old intermediate certificate. Delete the mount manually: error={Error}"
     )]
     private static partial void LogNotCleanedUp(ILogger logger, string error);
 }

@@ -122,16 +122,14 @@ internal sealed partial class CALeaderTask(
     }
 
     [LoggerMessage(
-        EventId = 5502,
-        Level = LogLevel.Warning,
-        Message = "could not set up or renew the certificate authority of the mesh, will retry: error={Error}"
+        LogLevel.Warning,
+        "could not set up or renew the certificate authority of the mesh, will retry: error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 5512,
-        Level = LogLevel.Warning,
-        Message = "the certificate authority uses its stored configuration and not connect.ca_config. "
+        LogLevel.Warning,
+        "the certificate authority uses its stored configuration and not connect.ca_config. "
             + "To change the configuration or its token, run `praetor connect ca set-config`"
     )]
     private static partial void LogFileDoesNotCount(ILogger logger);

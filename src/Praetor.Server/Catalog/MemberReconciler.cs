@@ -332,40 +332,26 @@ internal sealed partial class MemberReconciler(
     private static HashSet<string> Names(ImmutableArray<SerfMember> members) =>
         new(members.Select(static member => member.Name), NameCase.Comparer);
 
-    [LoggerMessage(
-        EventId = 5121,
-        Level = LogLevel.Information,
-        Message = "member joined, marking health alive: member={Member}"
-    )]
+    [LoggerMessage(LogLevel.Information, "member joined, marking health alive: member={Member}")]
     private static partial void LogAlive(ILogger logger, string member);
 
-    [LoggerMessage(
-        EventId = 5122,
-        Level = LogLevel.Information,
-        Message = "member failed, marking health critical: member={Member}"
-    )]
+    [LoggerMessage(LogLevel.Information, "member failed, marking health critical: member={Member}")]
     private static partial void LogFailed(ILogger logger, string member);
 
-    [LoggerMessage(
-        EventId = 5123,
-        Level = LogLevel.Information,
-        Message = "deregistering member: member={Member} reason={Reason}"
-    )]
+    [LoggerMessage(LogLevel.Information, "deregistering member: member={Member} reason={Reason}")]
     private static partial void LogDeregisters(ILogger logger, string member, string reason);
 
     [LoggerMessage(
-        EventId = 5124,
-        Level = LogLevel.Warning,
-        Message = "failed to reconcile member, will retry: member={Member} error={Error} retry_after={Delay}. "
+        LogLevel.Warning,
+        "failed to reconcile member, will retry: member={Member} error={Error} retry_after={Delay}. "
             + "Until then the catalog does not show this agent's state. If the error names another node, "
             + "stop that node's agent or remove the node with PUT /v1/catalog/deregister"
     )]
     private static partial void LogNotReconciled(ILogger logger, string member, string error, TimeSpan delay);
 
     [LoggerMessage(
-        EventId = 5125,
-        Level = LogLevel.Information,
-        Message = "member has a new node ID, marking the node it replaces critical: member={Member}"
+        LogLevel.Information,
+        "member has a new node ID, marking the node it replaces critical: member={Member}"
     )]
     private static partial void LogReplaced(ILogger logger, string member);
 }

@@ -223,9 +223,8 @@ internal sealed partial class ServerStateMachine(
         };
 
     [LoggerMessage(
-        EventId = 5001,
-        Level = LogLevel.Warning,
-        Message = "Skipped a log entry of the unknown type {Type}, which is marked as safe to skip; upgrade this server"
+        LogLevel.Warning,
+        "Skipped a log entry of the unknown type {Type}, which is marked as safe to skip; upgrade this server"
     )]
     private static partial void LogSkipped(ILogger logger, int type);
 }

@@ -179,9 +179,8 @@ internal sealed partial class StateQuota(
     }
 
     [LoggerMessage(
-        EventId = 5003,
-        Level = LogLevel.Warning,
-        Message = "The state uses more than 80% of its quota, and the leader rejects writes that would exceed the quota. Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb: size_mb={SizeMb} quota_mb={QuotaMb}"
+        LogLevel.Warning,
+        "The state uses more than 80% of its quota, and the leader rejects writes that would exceed the quota. Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb: size_mb={SizeMb} quota_mb={QuotaMb}"
     )]
     private static partial void LogNearlyFull(ILogger logger, long sizeMb, long quotaMb);
 

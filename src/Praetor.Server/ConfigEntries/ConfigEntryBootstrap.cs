@@ -67,9 +67,8 @@ internal sealed partial class ConfigEntryBootstrap(
     }
 
     [LoggerMessage(
-        EventId = 5119,
-        Level = LogLevel.Warning,
-        Message = "could not write an entry of config_entries.bootstrap, will retry: kind={Kind} name={Name} error={Error}"
+        LogLevel.Warning,
+        "could not write an entry of config_entries.bootstrap, will retry: kind={Kind} name={Name} error={Error}"
     )]
     private static partial void LogNotWritten(ILogger logger, string kind, string name, string error);
 }

@@ -189,16 +189,14 @@ internal sealed partial class EntryReplication(
         };
 
     [LoggerMessage(
-        EventId = 5901,
-        Level = LogLevel.Warning,
-        Message = "replication of config entries failed, will retry: primary_datacenter={Datacenter} error={Error}"
+        LogLevel.Warning,
+        "replication of config entries failed, will retry: primary_datacenter={Datacenter} error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string datacenter, string error);
 
     [LoggerMessage(
-        EventId = 5902,
-        Level = LogLevel.Warning,
-        Message = "the replication token lacks permission to read all config entries, "
+        LogLevel.Warning,
+        "the replication token lacks permission to read all config entries, "
             + "so this datacenter does not create, update or delete the others. "
             + "Grant the token operator:write, and read access to all services and their intentions: "
             + "primary_datacenter={Datacenter}"

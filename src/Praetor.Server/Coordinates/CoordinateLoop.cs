@@ -52,12 +52,11 @@ internal sealed partial class CoordinateLoop(
     }
 
     [LoggerMessage(
-        EventId = 5201,
-        Level = LogLevel.Warning,
-        Message = "Discarded coordinate updates, because more arrived than the server writes in one update period: number_discarded={Count}"
+        LogLevel.Warning,
+        "Discarded coordinate updates, because more arrived than the server writes in one update period: number_discarded={Count}"
     )]
     private static partial void LogDiscarded(ILogger logger, int count);
 
-    [LoggerMessage(EventId = 5202, Level = LogLevel.Warning, Message = "Batch update failed: error={Fault}")]
+    [LoggerMessage(LogLevel.Warning, "Batch update failed: error={Fault}")]
     private static partial void LogNotWritten(ILogger logger, string fault);
 }

@@ -200,23 +200,18 @@ internal sealed partial class ExternalCheckLoop(
     }
 
     [LoggerMessage(
-        EventId = 5871,
-        Level = LogLevel.Debug,
-        Message = "The result of an external check was not stored. A later run will try again: node={Node} check={Check} error={Error}"
+        LogLevel.Debug,
+        "The result of an external check was not stored. A later run will try again: node={Node} check={Check} error={Error}"
     )]
     private static partial void LogNotStored(ILogger logger, string node, string check, string error);
 
     [LoggerMessage(
-        EventId = 5872,
-        Level = LogLevel.Information,
-        Message = "Deregistered an external service whose check was critical for too long: node={Node} service={Service} check={Check}"
+        LogLevel.Information,
+        "Deregistered an external service whose check was critical for too long: node={Node} service={Service} check={Check}"
     )]
     private static partial void LogDeregistered(ILogger logger, string node, string service, string check);
 
-    [LoggerMessage(
-        EventId = 5873,
-        Message = "An external check changed its status: node={Node} check={Check} status={Status}"
-    )]
+    [LoggerMessage("An external check changed its status: node={Node} check={Check} status={Status}")]
     private static partial void LogStatusChanged(
         ILogger logger,
         LogLevel level,
@@ -226,9 +221,8 @@ internal sealed partial class ExternalCheckLoop(
     );
 
     [LoggerMessage(
-        EventId = 5874,
-        Level = LogLevel.Debug,
-        Message = "The record that an external check has passed was not updated. A leader will try again: key={Key} error={Error}"
+        LogLevel.Debug,
+        "The record that an external check has passed was not updated. A leader will try again: key={Key} error={Error}"
     )]
     private static partial void LogPassNotWritten(ILogger logger, string key, string error);
 

@@ -52,9 +52,8 @@ internal sealed partial class FederationPruning(
     }
 
     [LoggerMessage(
-        EventId = 5932,
-        Level = LogLevel.Information,
-        Message = "deleted the federation state of a datacenter that has no server in the WAN pool: datacenter={Datacenter}"
+        LogLevel.Information,
+        "deleted the federation state of a datacenter that has no server in the WAN pool: datacenter={Datacenter}"
     )]
     private static partial void LogPruned(ILogger logger, string datacenter);
 }

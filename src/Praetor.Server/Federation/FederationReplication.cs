@@ -88,9 +88,8 @@ internal sealed partial class FederationReplication(
     }
 
     [LoggerMessage(
-        EventId = 5930,
-        Level = LogLevel.Warning,
-        Message = "replication of federation states failed, will retry: primary_datacenter={Datacenter} error={Error}"
+        LogLevel.Warning,
+        "replication of federation states failed, will retry: primary_datacenter={Datacenter} error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string datacenter, string error);
 }

@@ -108,9 +108,8 @@ internal sealed partial class FederationWriter(
     }
 
     [LoggerMessage(
-        EventId = 5931,
-        Level = LogLevel.Warning,
-        Message = "could not write the federation state of this datacenter, will retry; in a secondary datacenter the replication token needs operator:write: error={Error}"
+        LogLevel.Warning,
+        "could not write the federation state of this datacenter, will retry; in a secondary datacenter the replication token needs operator:write: error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string error);
 }

@@ -90,10 +90,6 @@ internal sealed partial class ApiGatewayController(
         return failure;
     }
 
-    [LoggerMessage(
-        EventId = 5911,
-        Level = LogLevel.Warning,
-        Message = "could not bind routes to api gateways, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not bind routes to api gateways, will retry: error={Error}")]
     private static partial void LogFailed(ILogger logger, string error);
 }

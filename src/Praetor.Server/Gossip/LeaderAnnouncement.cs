@@ -31,10 +31,6 @@ internal sealed partial class LeaderAnnouncement(
         }
     }
 
-    [LoggerMessage(
-        EventId = 5114,
-        Level = LogLevel.Warning,
-        Message = "failed to broadcast an event of the leader: event={Name} error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "failed to broadcast an event of the leader: event={Name} error={Error}")]
     private static partial void LogNotAnnounced(ILogger logger, string name, string error);
 }

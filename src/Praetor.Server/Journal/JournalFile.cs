@@ -69,16 +69,14 @@ internal sealed partial class JournalFile(IDisk disk, ILogger<JournalFile> logge
     }
 
     [LoggerMessage(
-        EventId = 5041,
-        Level = LogLevel.Warning,
-        Message = "The journal was not saved, so a restart before the next snapshot loses its events: error={Error}"
+        LogLevel.Warning,
+        "The journal was not saved, so a restart before the next snapshot loses its events: error={Error}"
     )]
     private static partial void LogNotSaved(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 5042,
-        Level = LogLevel.Warning,
-        Message = "The journal cannot be read, so the server starts with an empty journal: error={Error}"
+        LogLevel.Warning,
+        "The journal cannot be read, so the server starts with an empty journal: error={Error}"
     )]
     private static partial void LogNotLoaded(ILogger logger, string error);
 }

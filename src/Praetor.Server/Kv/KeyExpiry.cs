@@ -116,10 +116,6 @@ internal sealed partial class KeyExpiry(
         return result.Error;
     }
 
-    [LoggerMessage(
-        EventId = 5217,
-        Level = LogLevel.Warning,
-        Message = "Could not delete expired KV entries. The leader will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "Could not delete expired KV entries. The leader will retry: error={Error}")]
     private static partial void LogFailed(ILogger logger, string error);
 }

@@ -65,10 +65,6 @@ internal sealed partial class TombstoneReaper(
         _tombstonesHinted = 0;
     }
 
-    [LoggerMessage(
-        EventId = 5116,
-        Level = LogLevel.Warning,
-        Message = "could not remove expired tombstones of deleted keys, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not remove expired tombstones of deleted keys, will retry: error={Error}")]
     private static partial void LogTombstonesNotReaped(ILogger logger, string error);
 }

@@ -69,10 +69,6 @@ internal sealed partial class FeatureFlagWriter(
         }
     }
 
-    [LoggerMessage(
-        EventId = 5118,
-        Level = LogLevel.Warning,
-        Message = "could not write the system metadata {Key}, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not write the system metadata {Key}, will retry: error={Error}")]
     private static partial void LogFeatureFlagNotWritten(ILogger logger, string key, string error);
 }

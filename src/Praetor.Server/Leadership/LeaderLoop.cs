@@ -113,20 +113,12 @@ internal sealed partial class LeaderLoop(
             "Raft outlives the leader's loop."
         );
 
-    [LoggerMessage(
-        EventId = 5101,
-        Level = LogLevel.Information,
-        Message = "cluster leadership acquired, in term {Term}"
-    )]
+    [LoggerMessage(LogLevel.Information, "cluster leadership acquired, in term {Term}")]
     private static partial void LogLeadershipAcquired(ILogger logger, ulong term);
 
-    [LoggerMessage(EventId = 5102, Level = LogLevel.Information, Message = "cluster leadership lost")]
+    [LoggerMessage(LogLevel.Information, "cluster leadership lost")]
     private static partial void LogLeadershipLost(ILogger logger);
 
-    [LoggerMessage(
-        EventId = 5103,
-        Level = LogLevel.Warning,
-        Message = "failed to establish leadership, will try again"
-    )]
+    [LoggerMessage(LogLevel.Warning, "failed to establish leadership, will try again")]
     private static partial void LogLeadershipNotEstablished(ILogger logger);
 }

@@ -262,9 +262,8 @@ internal sealed partial class MachineHandlers(
     }
 
     [LoggerMessage(
-        EventId = 5981,
-        Level = LogLevel.Information,
-        Message = "Admitted a node with a join token: node={Node} role={Role} from={Source} accessorID={Accessor}"
+        LogLevel.Information,
+        "Admitted a node with a join token: node={Node} role={Role} from={Source} accessorID={Accessor}"
     )]
     private static partial void LogAdmitted(ILogger logger, string node, string role, string source, string accessor);
 }

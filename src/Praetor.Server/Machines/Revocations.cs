@@ -81,9 +81,8 @@ internal sealed partial class Revocations(
         || (token.NodeIdentities ?? []).Any(it => token.AccessorID == MachineTokens.DeriveAgentAccessor(it.NodeName));
 
     [LoggerMessage(
-        EventId = 5987,
-        Level = LogLevel.Warning,
-        Message = "An old Consul server prevents the leader from recording a revocation. "
+        LogLevel.Warning,
+        "An old Consul server prevents the leader from recording a revocation. "
             + "If a snapshot restore brings the token back, revoke it again: accessorID={Accessor}"
     )]
     private static partial void LogNotRecorded(ILogger logger, string accessor);

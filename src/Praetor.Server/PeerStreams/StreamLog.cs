@@ -8,44 +8,39 @@ namespace Praetor.Server.PeerStreams;
 /// </summary>
 internal static partial class StreamLog
 {
-    [LoggerMessage(EventId = 5960, Level = LogLevel.Information, Message = "peering stream connected: peer={Peer}")]
+    [LoggerMessage(LogLevel.Information, "peering stream connected: peer={Peer}")]
     public static partial void LogConnected(this ILogger logger, string peer);
 
     [LoggerMessage(
-        EventId = 5961,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in the stream of a peering; this is a bug, please report it: peer={Peer}"
+        LogLevel.Error,
+        "Unexpected exception in the stream of a peering; this is a bug, please report it: peer={Peer}"
     )]
     public static partial void LogUnexpected(this ILogger logger, string peer, Exception unexpected);
 
     [LoggerMessage(
-        EventId = 5962,
-        Level = LogLevel.Error,
-        Message = "a resource is too long for the stream and was not sent, so the peer keeps what it had; split the service or export fewer: peer={Peer} resource={Resource} bytes_max={BytesMax}"
+        LogLevel.Error,
+        "a resource is too long for the stream and was not sent, so the peer keeps what it had; split the service or export fewer: peer={Peer} resource={Resource} bytes_max={BytesMax}"
     )]
     public static partial void LogTooLong(this ILogger logger, string peer, string resource, int bytesMax);
 
     [LoggerMessage(
-        EventId = 5963,
-        Level = LogLevel.Warning,
-        Message = "rejected a resource from a peer. The previously imported data stays in use: peer={Peer} error={Error}"
+        LogLevel.Warning,
+        "rejected a resource from a peer. The previously imported data stays in use: peer={Peer} error={Error}"
     )]
     public static partial void LogRejected(this ILogger logger, string peer, string error);
 
     [LoggerMessage(
-        EventId = 5964,
-        Level = LogLevel.Warning,
-        Message = "a peer rejected an exported resource. The resource will be sent again when it changes: peer={Peer} error={Error}"
+        LogLevel.Warning,
+        "a peer rejected an exported resource. The resource will be sent again when it changes: peer={Peer} error={Error}"
     )]
     public static partial void LogRejectedByPeer(this ILogger logger, string peer, string error);
 
     [LoggerMessage(
-        EventId = 5965,
-        Level = LogLevel.Warning,
-        Message = "rejected a peering stream. If it came from the real peer, establish the peering with a new token: peer={Peer} error={Error}"
+        LogLevel.Warning,
+        "rejected a peering stream. If it came from the real peer, establish the peering with a new token: peer={Peer} error={Error}"
     )]
     public static partial void LogDialerRejected(this ILogger logger, string peer, string error);
 
-    [LoggerMessage(EventId = 5966, Message = "peering stream is not connected: peer={Peer} reason={Reason}")]
+    [LoggerMessage("peering stream is not connected: peer={Peer} reason={Reason}")]
     public static partial void LogEnded(this ILogger logger, LogLevel level, string peer, string reason);
 }

@@ -144,9 +144,8 @@ internal sealed partial class PeeringRemoval(
         };
 
     [LoggerMessage(
-        EventId = 5925,
-        Level = LogLevel.Warning,
-        Message = "could not remove what was imported from a deleted peering, will retry: peer={Peer} error={Error}"
+        LogLevel.Warning,
+        "could not remove what was imported from a deleted peering, will retry: peer={Peer} error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string peer, string error);
 }

@@ -173,9 +173,8 @@ internal sealed partial class PeeringTokenHandlers(
     }
 
     [LoggerMessage(
-        EventId = 5926,
-        Level = LogLevel.Warning,
-        Message = "The peer will reject the new peering token, because an address in ServerExternalAddresses is not of the form HOST:PORT. Generate the token again: peer={Peer}"
+        LogLevel.Warning,
+        "The peer will reject the new peering token, because an address in ServerExternalAddresses is not of the form HOST:PORT. Generate the token again: peer={Peer}"
     )]
     private static partial void LogInvalidExternalAddress(ILogger logger, string peer);
 }

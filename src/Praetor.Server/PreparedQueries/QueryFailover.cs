@@ -142,9 +142,8 @@ internal sealed partial class QueryFailover(
     }
 
     [LoggerMessage(
-        EventId = 5801,
-        Level = LogLevel.Warning,
-        Message = "Failed querying for service in datacenter: query={Query} id={Id} datacenter={Datacenter} error={Error} suppressed={Suppressed}"
+        LogLevel.Warning,
+        "Failed querying for service in datacenter: query={Query} id={Id} datacenter={Datacenter} error={Error} suppressed={Suppressed}"
     )]
     private static partial void LogFailed(
         ILogger logger,

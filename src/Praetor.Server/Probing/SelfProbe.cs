@@ -182,16 +182,14 @@ internal sealed partial class SelfProbe
             : _remote.FindFaultAsync(server, SingleProbe.ResponseTimeMax, _time, stopping);
 
     [LoggerMessage(
-        EventId = 5441,
-        Level = LogLevel.Warning,
-        Message = "This server cannot do its work, and other servers are alive. It therefore wakes its blocking queries and closes the xDS streams of other nodes. Run `praetor status` on another server: fault={Fault}"
+        LogLevel.Warning,
+        "This server cannot do its work, and other servers are alive. It therefore wakes its blocking queries and closes the xDS streams of other nodes. Run `praetor status` on another server: fault={Fault}"
     )]
     private static partial void LogUseless(ILogger logger, string fault);
 
     [LoggerMessage(
-        EventId = 5442,
-        Level = LogLevel.Warning,
-        Message = "A majority of the voters cannot call the leader, so this server asks the leader to step down. Check the firewall and the MTU of the leader's host: leader={Leader}"
+        LogLevel.Warning,
+        "A majority of the voters cannot call the leader, so this server asks the leader to step down. Check the firewall and the MTU of the leader's host: leader={Leader}"
     )]
     private static partial void LogObjected(ILogger logger, string leader);
 

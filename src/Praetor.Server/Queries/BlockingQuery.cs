@@ -228,9 +228,8 @@ internal sealed partial class BlockingQuery(
     }
 
     [LoggerMessage(
-        EventId = 5301,
-        Level = LogLevel.Debug,
-        Message = "Blocking query returned: method={Method} reason={Reason} changed={Changed} waited={Waited} min_index={MinIndex} index={Index}"
+        LogLevel.Debug,
+        "Blocking query returned: method={Method} reason={Reason} changed={Changed} waited={Waited} min_index={MinIndex} index={Index}"
     )]
     private static partial void LogReturned(
         ILogger logger,

@@ -205,57 +205,48 @@ internal sealed partial class ClusterBootstrap(
 
     private sealed record PeersResponse(GossipServer Member, bool IsKnown, int Peers);
 
-    [LoggerMessage(EventId = 5401, Level = LogLevel.Information, Message = "Raft data found, disabling bootstrap mode")]
+    [LoggerMessage(LogLevel.Information, "Raft data found, disabling bootstrap mode")]
     private static partial void LogHasLog(ILogger logger);
 
-    [LoggerMessage(EventId = 5402, Level = LogLevel.Error, Message = "{Reason}: member={Member}")]
+    [LoggerMessage(LogLevel.Error, "{Reason}: member={Member}")]
     private static partial void LogRejected(ILogger logger, string reason, string member);
 
     [LoggerMessage(
-        EventId = 5403,
-        Level = LogLevel.Information,
-        Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. Its leader will add this server. "
+        LogLevel.Information,
+        "Existing Raft peers reported by {Server}, disabling bootstrap mode. Its leader will add this server. "
             + "To start a new cluster instead, stop that cluster's servers, and restart this server"
     )]
     private static partial void LogClusterExists(ILogger logger, string server);
 
     [LoggerMessage(
-        EventId = 5409,
-        Level = LogLevel.Information,
-        Message = "Existing Raft peers reported by {Server}, which is the only server of its cluster. Unless that server "
+        LogLevel.Information,
+        "Existing Raft peers reported by {Server}, which is the only server of its cluster. Unless that server "
             + "adds this server, this server starts an empty cluster 15 seconds after that server has stopped"
     )]
     private static partial void LogOnlyServerExists(ILogger logger, string server);
 
     [LoggerMessage(
-        EventId = 5408,
-        Level = LogLevel.Information,
-        Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. This server is already one of those peers"
+        LogLevel.Information,
+        "Existing Raft peers reported by {Server}, disabling bootstrap mode. This server is already one of those peers"
     )]
     private static partial void LogAddedToCluster(ILogger logger, string server);
 
-    [LoggerMessage(
-        EventId = 5404,
-        Level = LogLevel.Information,
-        Message = "Found expected number of peers, attempting bootstrap: addresses={Addresses}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Found expected number of peers, attempting bootstrap: addresses={Addresses}")]
     private static partial void LogBootstraps(ILogger logger, string addresses);
 
-    [LoggerMessage(EventId = 5405, Level = LogLevel.Warning, Message = "Failed to bootstrap cluster: status={Status}")]
+    [LoggerMessage(LogLevel.Warning, "Failed to bootstrap cluster: status={Status}")]
     private static partial void LogNotBootstrapped(ILogger logger, ClusterChangeStatus status);
 
     [LoggerMessage(
-        EventId = 5406,
-        Level = LogLevel.Error,
-        Message = "Failed to confirm peer status for server, will retry once the other servers have responded: "
+        LogLevel.Error,
+        "Failed to confirm peer status for server, will retry once the other servers have responded: "
             + "server={Server} error={Error}. Its server port must be reachable from this server"
     )]
     private static partial void LogGaveUp(ILogger logger, string server, string error);
 
     [LoggerMessage(
-        EventId = 5407,
-        Level = LogLevel.Warning,
-        Message = "Failed to confirm peer status for server, will retry: server={Server} retry_after={Pause} error={Error}"
+        LogLevel.Warning,
+        "Failed to confirm peer status for server, will retry: server={Server} retry_after={Pause} error={Error}"
     )]
     private static partial void LogNoResponse(ILogger logger, string server, TimeSpan pause, string error);
 }

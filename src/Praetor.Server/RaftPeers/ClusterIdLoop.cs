@@ -73,9 +73,8 @@ internal sealed partial class ClusterIdLoop(
     }
 
     [LoggerMessage(
-        EventId = 5416,
-        Level = LogLevel.Warning,
-        Message = "The Raft cluster ID could not be announced in gossip, so agents cannot tell this cluster from others: {Error}"
+        LogLevel.Warning,
+        "The Raft cluster ID could not be announced in gossip, so agents cannot tell this cluster from others: {Error}"
     )]
     private static partial void LogNotAnnounced(ILogger logger, string error);
 }

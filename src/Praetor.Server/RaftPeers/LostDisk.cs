@@ -132,13 +132,12 @@ internal sealed partial class LostDisk(ServerCore core, string raftDirectory)
         }
     }
 
-    [LoggerMessage(EventId = 5417, Level = LogLevel.Error, Message = "{Advice}")]
+    [LoggerMessage(LogLevel.Error, "{Advice}")]
     private static partial void LogLost(ILogger logger, string advice);
 
     [LoggerMessage(
-        EventId = 5418,
-        Level = LogLevel.Error,
-        Message = "This server has lost its disk and rejects writes, but could not save that fact, will retry: {Error}"
+        LogLevel.Error,
+        "This server has lost its disk and rejects writes, but could not save that fact, will retry: {Error}"
     )]
     private static partial void LogNotSaved(ILogger logger, string error);
 }

@@ -234,46 +234,40 @@ internal sealed partial class RaftPeersReconciler(
     }
 
     [LoggerMessage(
-        EventId = 5410,
-        Level = LogLevel.Error,
-        Message = "Server {Name} belongs to another Raft cluster, with {Peers}. It is not added as a Raft peer, "
+        LogLevel.Error,
+        "Server {Name} belongs to another Raft cluster, with {Peers}. It is not added as a Raft peer, "
             + "because its data would be lost. See \"Two clusters run in one datacenter\" "
             + "in docs/howto/recover-a-cluster.md"
     )]
     private static partial void LogOtherRaftPeers(ILogger logger, string name, string peers);
 
     [LoggerMessage(
-        EventId = 5411,
-        Level = LogLevel.Information,
-        Message = "adding server to the Raft configuration, or changing its address: id={Id} address={Address} reason={Reason}"
+        LogLevel.Information,
+        "adding server to the Raft configuration, or changing its address: id={Id} address={Address} reason={Reason}"
     )]
     private static partial void LogPuts(ILogger logger, ServerId id, string address, string reason);
 
     [LoggerMessage(
-        EventId = 5412,
-        Level = LogLevel.Information,
-        Message = "removing server from the Raft configuration: id={Id} address={Address} reason={Reason}"
+        LogLevel.Information,
+        "removing server from the Raft configuration: id={Id} address={Address} reason={Reason}"
     )]
     private static partial void LogRemoves(ILogger logger, ServerId id, string address, string reason);
 
     [LoggerMessage(
-        EventId = 5413,
-        Level = LogLevel.Warning,
-        Message = "failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
+        LogLevel.Warning,
+        "failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
     )]
     private static partial void LogNotChanged(ILogger logger, ServerId id, string address, ClusterChangeStatus status);
 
     [LoggerMessage(
-        EventId = 5415,
-        Level = LogLevel.Warning,
-        Message = "Server {Name} at {Address} cannot be added to the Raft configuration until it responds, will retry: {Error}"
+        LogLevel.Warning,
+        "Server {Name} at {Address} cannot be added to the Raft configuration until it responds, will retry: {Error}"
     )]
     private static partial void LogNoResponse(ILogger logger, string name, string address, string error);
 
     [LoggerMessage(
-        EventId = 5414,
-        Level = LogLevel.Error,
-        Message = "{Conflict}. The Raft configuration is not changed for either server until you stop or reconfigure one of them"
+        LogLevel.Error,
+        "{Conflict}. The Raft configuration is not changed for either server until you stop or reconfigure one of them"
     )]
     private static partial void LogConflict(ILogger logger, string conflict);
 }

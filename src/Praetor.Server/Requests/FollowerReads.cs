@@ -183,9 +183,8 @@ internal sealed partial class FollowerReads(
     }
 
     [LoggerMessage(
-        EventId = 5432,
-        Level = LogLevel.Debug,
-        Message = "Forwarding consistent reads to the leader for {Seconds} s, because its read index was not received and applied: {Error}"
+        LogLevel.Debug,
+        "Forwarding consistent reads to the leader for {Seconds} s, because its read index was not received and applied: {Error}"
     )]
     private static partial void LogForwarding(ILogger logger, double seconds, string error);
 }

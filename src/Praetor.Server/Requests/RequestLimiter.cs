@@ -65,9 +65,8 @@ internal sealed partial class RequestLimiter(
     }
 
     [LoggerMessage(
-        EventId = 5431,
-        Level = LogLevel.Error,
-        Message = "RPC exceeded allowed rate limit: rpc={Method} limit_type={Limit} limit_enforced={IsEnforced} exceeded_since_last_line={Suppressed}"
+        LogLevel.Error,
+        "RPC exceeded allowed rate limit: rpc={Method} limit_type={Limit} limit_enforced={IsEnforced} exceeded_since_last_line={Suppressed}"
     )]
     private static partial void LogExceeded(
         ILogger logger,

@@ -34,9 +34,8 @@ internal sealed partial class InvalidationLog(TimeProvider time, ILogger<Invalid
     }
 
     [LoggerMessage(
-        EventId = 5112,
-        Level = LogLevel.Information,
-        Message = "Session invalidated: session={Session} reason={Reason} invalidated_since_last_line={Suppressed}"
+        LogLevel.Information,
+        "Session invalidated: session={Session} reason={Reason} invalidated_since_last_line={Suppressed}"
     )]
     private static partial void LogInvalidated(ILogger logger, string session, string reason, long suppressed);
 }

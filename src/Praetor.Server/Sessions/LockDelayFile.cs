@@ -86,16 +86,14 @@ internal sealed partial class LockDelayFile(LockDelays delays, IDisk disk, ILogg
     }
 
     [LoggerMessage(
-        EventId = 5047,
-        Level = LogLevel.Warning,
-        Message = "The running lock delays were not saved, so a restart within the next minute cancels them: error={Error}"
+        LogLevel.Warning,
+        "The running lock delays were not saved, so a restart within the next minute cancels them: error={Error}"
     )]
     private static partial void LogNotSaved(ILogger logger, string error);
 
     [LoggerMessage(
-        EventId = 5048,
-        Level = LogLevel.Warning,
-        Message = "The saved lock delays cannot be read, so this server does not enforce them: error={Error}"
+        LogLevel.Warning,
+        "The saved lock delays cannot be read, so this server does not enforce them: error={Error}"
     )]
     private static partial void LogNotLoaded(ILogger logger, string error);
 }

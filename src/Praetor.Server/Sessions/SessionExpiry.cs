@@ -127,9 +127,8 @@ internal sealed partial class SessionExpiry(
     }
 
     [LoggerMessage(
-        EventId = 5115,
-        Level = LogLevel.Warning,
-        Message = "could not destroy an expired session, will retry: session={Session} error={Error}"
+        LogLevel.Warning,
+        "could not destroy an expired session, will retry: session={Session} error={Error}"
     )]
     private static partial void LogNotDestroyed(ILogger logger, string session, string error);
 }

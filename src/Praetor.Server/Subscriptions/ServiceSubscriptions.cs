@@ -230,11 +230,7 @@ internal sealed partial class ServiceSubscriptions(
         yield return new SubscriptionEnd(status);
     }
 
-    [LoggerMessage(
-        EventId = 5701,
-        Level = LogLevel.Debug,
-        Message = "Subscription: topic={Topic} key={Key} index={Index} continues={Continues}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "Subscription: topic={Topic} key={Key} index={Index} continues={Continues}")]
     private static partial void LogSubscribed(
         ILogger logger,
         SubscriptionTopic topic,

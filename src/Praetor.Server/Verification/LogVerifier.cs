@@ -128,30 +128,23 @@ internal sealed partial class LogVerifier(
     }
 
     [LoggerMessage(
-        EventId = 5601,
-        Level = LogLevel.Error,
-        Message = "verification checksum FAILED; compare the servers with 'operator state-hash' and replace the faulty one: server={Server} rangeStart={First} rangeEnd={Last} error={Error}"
+        LogLevel.Error,
+        "verification checksum FAILED; compare the servers with 'operator state-hash' and replace the faulty one: server={Server} rangeStart={First} rangeEnd={Last} error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string server, ulong first, ulong last, string error);
 
-    [LoggerMessage(
-        EventId = 5602,
-        Level = LogLevel.Debug,
-        Message = "verification checksum OK: server={Server} rangeStart={First} rangeEnd={Last}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "verification checksum OK: server={Server} rangeStart={First} rangeEnd={Last}")]
     private static partial void LogVerified(ILogger logger, string server, ulong first, ulong last);
 
     [LoggerMessage(
-        EventId = 5603,
-        Level = LogLevel.Debug,
-        Message = "A range of the log is not verified, because the server or the leader lacks it: server={Server} rangeStart={First} rangeEnd={Last}"
+        LogLevel.Debug,
+        "A range of the log is not verified, because the server or the leader lacks it: server={Server} rangeStart={First} rangeEnd={Last}"
     )]
     private static partial void LogNotCompared(ILogger logger, string server, ulong first, ulong last);
 
     [LoggerMessage(
-        EventId = 5604,
-        Level = LogLevel.Warning,
-        Message = "The log of a server is not verified in this round: server={Server} error={Error}"
+        LogLevel.Warning,
+        "The log of a server is not verified in this round: server={Server} error={Error}"
     )]
     private static partial void LogSkipped(ILogger logger, string server, string error);
 }

@@ -164,9 +164,8 @@ internal sealed partial class VersionChanges(
     }
 
     [LoggerMessage(
-        EventId = 5478,
-        Level = LogLevel.Error,
-        Message = "{Conflict}. Upgrade or migrate that server, or change the records that `praetor operator downgrade-check -consul=RELEASE` lists"
+        LogLevel.Error,
+        "{Conflict}. Upgrade or migrate that server, or change the records that `praetor operator downgrade-check -consul=RELEASE` lists"
     )]
     private static partial void LogConflict(ILogger logger, string conflict);
 }

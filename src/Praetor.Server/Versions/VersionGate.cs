@@ -164,10 +164,6 @@ internal sealed partial class VersionGate(
         }
     }
 
-    [LoggerMessage(
-        EventId = 5477,
-        Level = LogLevel.Information,
-        Message = "Changed the cluster from {Before} to {Level}: held={IsHeld}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Changed the cluster from {Before} to {Level}: held={IsHeld}")]
     private static partial void LogStored(ILogger logger, FeatureLevel before, FeatureLevel level, bool isHeld);
 }

@@ -195,16 +195,14 @@ public sealed partial class ServerProbes(
     }
 
     [LoggerMessage(
-        EventId = 6001,
-        Level = LogLevel.Warning,
-        Message = "A server fails its probes, so this agent prefers the other servers. Run `praetor status` in that datacenter: server={Server} datacenter={Datacenter} fault={Fault}"
+        LogLevel.Warning,
+        "A server fails its probes, so this agent prefers the other servers. Run `praetor status` in that datacenter: server={Server} datacenter={Datacenter} fault={Fault}"
     )]
     private static partial void LogAvoided(ILogger logger, string server, string datacenter, string fault);
 
     [LoggerMessage(
-        EventId = 6002,
-        Level = LogLevel.Information,
-        Message = "A server passes its probes again, and this agent no longer avoids it: server={Server} datacenter={Datacenter}"
+        LogLevel.Information,
+        "A server passes its probes again, and this agent no longer avoids it: server={Server} datacenter={Datacenter}"
     )]
     private static partial void LogUsedAgain(ILogger logger, string server, string datacenter);
 

@@ -347,9 +347,8 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     }
 
     [LoggerMessage(
-        EventId = 16001,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in the configuration of a proxy; this is a bug, please report it: part={Part}"
+        LogLevel.Error,
+        "Unexpected exception in the configuration of a proxy; this is a bug, please report it: part={Part}"
     )]
     private static partial void LogBug(ILogger logger, string part, Exception unexpected);
 }

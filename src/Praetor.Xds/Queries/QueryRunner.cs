@@ -136,9 +136,8 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
     }
 
     [LoggerMessage(
-        EventId = 16002,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in a query for proxies; this is a bug, please report it: query={Query}"
+        LogLevel.Error,
+        "Unexpected exception in a query for proxies; this is a bug, please report it: query={Query}"
     )]
     private static partial void LogBug(ILogger logger, string query, Exception unexpected);
 }

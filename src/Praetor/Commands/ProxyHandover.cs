@@ -148,17 +148,9 @@ internal sealed partial class ProxyHandover(
         return await reader.ReadLineAsync(stopping);
     }
 
-    [LoggerMessage(
-        EventId = 12525,
-        Level = LogLevel.Information,
-        Message = "A new process has taken over the proxy's ports: pid={ProcessId}"
-    )]
+    [LoggerMessage(LogLevel.Information, "A new process has taken over the proxy's ports: pid={ProcessId}")]
     private static partial void LogHandedOver(ILogger logger, string processId);
 
-    [LoggerMessage(
-        EventId = 12526,
-        Level = LogLevel.Error,
-        Message = "The handover has failed, and the old process keeps serving: {Reason}"
-    )]
+    [LoggerMessage(LogLevel.Error, "The handover has failed, and the old process keeps serving: {Reason}")]
     private static partial void LogFailed(ILogger logger, string reason);
 }

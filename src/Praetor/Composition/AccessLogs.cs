@@ -98,6 +98,6 @@ internal sealed partial class AccessLogs : IDisposable
         };
     }
 
-    [LoggerMessage(EventId = 12660, Level = LogLevel.Warning, Message = "The audit log is not rotated: error={Reason}")]
+    [LoggerMessage(LogLevel.Warning, "The audit log is not rotated: error={Reason}")]
     private static partial void LogNotRotated(ILogger logger, string reason);
 }

@@ -5,29 +5,28 @@ namespace Praetor.Composition;
 internal sealed partial class AgentNode
 {
     // These two messages use Consul's text, because scripts wait for them and people search for them.
-    [LoggerMessage(EventId = 12512, Level = LogLevel.Information, Message = "Consul agent running!")]
+    [LoggerMessage(LogLevel.Information, "Consul agent running!")]
     private static partial void LogRunning(ILogger logger);
 
-    [LoggerMessage(EventId = 12505, Level = LogLevel.Error, Message = "{Reason}")]
+    [LoggerMessage(LogLevel.Error, "{Reason}")]
     private static partial void LogJoinFailed(ILogger logger, string reason);
 
-    [LoggerMessage(EventId = 12506, Level = LogLevel.Information, Message = "Leaving the gossip pools")]
+    [LoggerMessage(LogLevel.Information, "Leaving the gossip pools")]
     private static partial void LogLeaving(ILogger logger);
 
     [LoggerMessage(
-        EventId = 12507,
-        Level = LogLevel.Warning,
-        Message = "Timeout on graceful leave: other members may report this agent as failed. To remove it, run praetor "
+        LogLevel.Warning,
+        "Timeout on graceful leave: other members may report this agent as failed. To remove it, run praetor "
             + "force-leave {Node} on another member"
     )]
     private static partial void LogLeaveTimedOut(ILogger logger, string node);
 
-    [LoggerMessage(EventId = 12508, Level = LogLevel.Information, Message = "Graceful shutdown disabled. Exiting")]
+    [LoggerMessage(LogLevel.Information, "Graceful shutdown disabled. Exiting")]
     private static partial void LogNotLeaving(ILogger logger);
 
-    [LoggerMessage(EventId = 12509, Level = LogLevel.Warning, Message = "{Warning}")]
+    [LoggerMessage(LogLevel.Warning, "{Warning}")]
     private static partial void LogConfigurationWarning(ILogger logger, string warning);
 
-    [LoggerMessage(EventId = 12004, Level = LogLevel.Information, Message = "Requesting shutdown")]
+    [LoggerMessage(LogLevel.Information, "Requesting shutdown")]
     private static partial void LogStopping(ILogger logger);
 }

@@ -112,23 +112,18 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger)
             ? new HttpHandler(webhook)
             : new CommandHandler(watch.Command, watch.UsesShell, isInAgent: true);
 
-    [LoggerMessage(EventId = 12530, Level = LogLevel.Error, Message = "Watch errored: type={Type} error={Failure}")]
+    [LoggerMessage(LogLevel.Error, "Watch errored: type={Type} error={Failure}")]
     private static partial void LogNotRead(ILogger logger, string type, string failure);
 
-    [LoggerMessage(
-        EventId = 12531,
-        Level = LogLevel.Error,
-        Message = "Failed to run watch handler: type={Type} error={Failure} output={Output}"
-    )]
+    [LoggerMessage(LogLevel.Error, "Failed to run watch handler: type={Type} error={Failure} output={Output}")]
     private static partial void LogHandlerFailed(ILogger logger, string type, string failure, string output);
 
-    [LoggerMessage(EventId = 12532, Level = LogLevel.Debug, Message = "Watch handler ran: type={Type} output={Output}")]
+    [LoggerMessage(LogLevel.Debug, "Watch handler ran: type={Type} output={Output}")]
     private static partial void LogHandled(ILogger logger, string type, string output);
 
     [LoggerMessage(
-        EventId = 12533,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception in a watch, which is stopped until the next reload; this is a bug, please report it: type={Type}"
+        LogLevel.Error,
+        "Unexpected exception in a watch, which is stopped until the next reload; this is a bug, please report it: type={Type}"
     )]
     private static partial void LogEnded(ILogger logger, string type, Exception unexpected);
 }

@@ -144,30 +144,21 @@ internal sealed partial class ConfigReload(
         }
     }
 
-    [LoggerMessage(EventId = 12501, Level = LogLevel.Information, Message = "Reloading configuration...")]
+    [LoggerMessage(LogLevel.Information, "Reloading configuration...")]
     private static partial void LogReloading(ILogger logger);
 
-    [LoggerMessage(
-        EventId = 12502,
-        Level = LogLevel.Error,
-        Message = "Reload failed, the old configuration stays in effect: error={Fault}"
-    )]
+    [LoggerMessage(LogLevel.Error, "Reload failed, the old configuration stays in effect: error={Fault}")]
     private static partial void LogNotReloaded(ILogger logger, string fault);
 
-    [LoggerMessage(
-        EventId = 12503,
-        Level = LogLevel.Warning,
-        Message = "A changed setting takes effect only after a restart: key={Key}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "A changed setting takes effect only after a restart: key={Key}")]
     private static partial void LogNeedsRestart(ILogger logger, string key);
 
-    [LoggerMessage(EventId = 12504, Level = LogLevel.Warning, Message = "{Warning}")]
+    [LoggerMessage(LogLevel.Warning, "{Warning}")]
     private static partial void LogNewWarning(ILogger logger, string warning);
 
     [LoggerMessage(
-        EventId = 12513,
-        Level = LogLevel.Warning,
-        Message = "An automatic reload does not change the verification of TLS. To apply the changed setting, run praetor reload: key={Key}"
+        LogLevel.Warning,
+        "An automatic reload does not change the verification of TLS. To apply the changed setting, run praetor reload: key={Key}"
     )]
     private static partial void LogNeedsReload(ILogger logger, string key);
 }

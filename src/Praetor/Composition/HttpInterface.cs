@@ -93,10 +93,6 @@ internal static partial class HttpInterface
             Descriptors = ConnectionDescriptors.CreateLimit(loggers),
         };
 
-    [LoggerMessage(
-        EventId = 12510,
-        Level = LogLevel.Warning,
-        Message = "HTTPS client rejected: from={Client} error={Reason} suppressed={Suppressed}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "HTTPS client rejected: from={Client} error={Reason} suppressed={Suppressed}")]
     private static partial void LogClientRejected(ILogger logger, EndPoint? client, string reason, long suppressed);
 }

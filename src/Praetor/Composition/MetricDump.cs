@@ -61,9 +61,8 @@ internal sealed partial class MetricDump(AgentTelemetry telemetry, ChannelReader
     }
 
     [LoggerMessage(
-        EventId = 12650,
-        Level = LogLevel.Warning,
-        Message = "The agent cannot print its metrics to standard error. Read them from /v1/agent/metrics: error={Error}"
+        LogLevel.Warning,
+        "The agent cannot print its metrics to standard error. Read them from /v1/agent/metrics: error={Error}"
     )]
     private static partial void LogNotPrinted(ILogger logger, string error);
 }

@@ -143,10 +143,6 @@ internal sealed partial class NodeInterfaces(
         }
     }
 
-    [LoggerMessage(
-        EventId = 12511,
-        Level = LogLevel.Information,
-        Message = "Started DNS server: address={Address} network={Network}"
-    )]
+    [LoggerMessage(LogLevel.Information, "Started DNS server: address={Address} network={Network}")]
     private static partial void LogDnsStarted(ILogger logger, IPEndPoint address, string network);
 }

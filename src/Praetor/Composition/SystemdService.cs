@@ -69,9 +69,8 @@ internal sealed partial class SystemdService(ILogger<SystemdService> logger)
     }
 
     [LoggerMessage(
-        EventId = 12520,
-        Level = LogLevel.Warning,
-        Message = "systemd did not receive a notice, and may terminate the agent: notice={Notice} error={Reason}"
+        LogLevel.Warning,
+        "systemd did not receive a notice, and may terminate the agent: notice={Notice} error={Reason}"
     )]
     private static partial void LogNotNotified(ILogger logger, ServiceState notice, string reason);
 }

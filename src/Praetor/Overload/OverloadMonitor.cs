@@ -144,23 +144,17 @@ internal sealed partial class OverloadMonitor(
         ];
 
     [LoggerMessage(
-        EventId = 12601,
-        Level = LogLevel.Warning,
-        Message = "The agent is low on memory. Give it more memory, or stop the busiest clients: heap_percent={Percent} action={Action} busiest_clients={Clients}"
+        LogLevel.Warning,
+        "The agent is low on memory. Give it more memory, or stop the busiest clients: heap_percent={Percent} action={Action} busiest_clients={Clients}"
     )]
     private static partial void LogPressure(ILogger logger, int percent, string action, string clients);
 
-    [LoggerMessage(
-        EventId = 12602,
-        Level = LogLevel.Information,
-        Message = "The agent has enough memory again: heap_percent={Percent}"
-    )]
+    [LoggerMessage(LogLevel.Information, "The agent has enough memory again: heap_percent={Percent}")]
     private static partial void LogPressureEnded(ILogger logger, int percent);
 
     [LoggerMessage(
-        EventId = 12603,
-        Level = LogLevel.Warning,
-        Message = "A limit has rejected requests. Run `praetor status` for the remedy: reason={Reason} count={Count} busiest_clients={Clients}"
+        LogLevel.Warning,
+        "A limit has rejected requests. Run `praetor status` for the remedy: reason={Reason} count={Count} busiest_clients={Clients}"
     )]
     private static partial void LogRejected(ILogger logger, string reason, long count, string clients);
 }

@@ -26,33 +26,6 @@ public sealed partial class RepositoryRules
     }
 
     [Fact]
-    public void Log_events_have_unique_ids_within_the_block_of_their_project()
-    {
-        var events = (
-            from line in Repository.Lines("src", ".cs")
-            let id = EventId().Match(line.Line)
-            where id.Success
-            select (line.Place, Id: int.Parse(id.Groups[1].Value))
-        ).ToList();
-
-        Assert.NotEmpty(events);
-        Assert.Empty(
-            events
-                .GroupBy(it => it.Id)
-                .Where(group => group.Count() > 1)
-                .Select(group => $"{string.Join(" and ", group.Select(it => it.Place))}: share event id {group.Key}")
-        );
-        Assert.Empty(
-            events
-                .GroupBy(it => it.Id / 1000)
-                .Where(block => block.Select(it => it.Place.Split('/')[1]).Distinct().Count() > 1)
-                .Select(block =>
-                    $"{string.Join(" and ", block.Select(it => it.Place))}: two projects in block {block.Key}"
-                )
-        );
-    }
-
-    [Fact]
     public void Code_contains_no_banned_words()
     {
         var wrong =
@@ -167,9 +140,6 @@ public sealed partial class RepositoryRules
 
     [GeneratedRegex(@"(?:[a-z]|Options\.)IgnoreCase|\.To(Lower|Upper)")]
     private static partial Regex OtherCasing();
-
-    [GeneratedRegex(@"EventId = (\d+)")]
-    private static partial Regex EventId();
 
     [GeneratedRegex(@"\[[^\]]*\]\((?!https?:|#)([^)#]+)[^)]*\)")]
     private static partial Regex RelativeLink();

@@ -197,9 +197,8 @@ internal sealed partial class AuthMethodHandlers(
     }
 
     [LoggerMessage(
-        EventId = 5957,
-        Level = LogLevel.Warning,
-        Message = "TokenNameFormat of the auth method {Name} has no effect, because Praetor's ACL tokens have no names"
+        LogLevel.Warning,
+        "TokenNameFormat of the auth method {Name} has no effect, because Praetor's ACL tokens have no names"
     )]
     private static partial void LogTokenNameFormatIgnored(ILogger logger, string name);
 }

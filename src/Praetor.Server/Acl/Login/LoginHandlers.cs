@@ -168,10 +168,6 @@ internal sealed partial class LoginHandlers(
     }
 
     // The subject is user data. It is logged because nothing else tells an auditor which person has the token.
-    [LoggerMessage(
-        EventId = 5956,
-        Level = LogLevel.Information,
-        Message = "OIDC login: method={Method} subject={Subject} accessorID={Accessor}"
-    )]
+    [LoggerMessage(LogLevel.Information, "OIDC login: method={Method} subject={Subject} accessorID={Accessor}")]
     private static partial void LogOidcLogin(ILogger logger, string method, string subject, string accessor);
 }

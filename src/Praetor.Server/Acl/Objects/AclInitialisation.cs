@@ -174,13 +174,9 @@ internal sealed partial class AclInitialisation(
         return error;
     }
 
-    [LoggerMessage(EventId = 5813, Level = LogLevel.Information, Message = "Created ACL {What}")]
+    [LoggerMessage(LogLevel.Information, "Created ACL {What}")]
     private static partial void LogCreated(ILogger logger, string what);
 
-    [LoggerMessage(
-        EventId = 5814,
-        Level = LogLevel.Warning,
-        Message = "could not initialize the ACL system, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not initialize the ACL system, will retry: error={Error}")]
     private static partial void LogFailed(ILogger logger, string error);
 }

@@ -117,17 +117,9 @@ internal sealed partial class BootstrapHandler(
         }
     }
 
-    [LoggerMessage(
-        EventId = 5811,
-        Level = LogLevel.Information,
-        Message = "ACL bootstrap completed: accessorID={Accessor}"
-    )]
+    [LoggerMessage(LogLevel.Information, "ACL bootstrap completed: accessorID={Accessor}")]
     private static partial void LogBootstrapped(ILogger logger, string accessor);
 
-    [LoggerMessage(
-        EventId = 5812,
-        Level = LogLevel.Error,
-        Message = "could not read or delete the file acl-bootstrap-reset: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Error, "could not read or delete the file acl-bootstrap-reset: error={Error}")]
     private static partial void LogResetFileFailed(ILogger logger, string error);
 }

@@ -69,17 +69,9 @@ internal sealed partial class TokenExpiry(
             .TakeWhile(token => token.IsExpired(time.GetUtcNow()))
             .Select(token => token.AccessorID);
 
-    [LoggerMessage(
-        EventId = 5815,
-        Level = LogLevel.Information,
-        Message = "deleted expired ACL tokens: amount={Amount}"
-    )]
+    [LoggerMessage(LogLevel.Information, "deleted expired ACL tokens: amount={Amount}")]
     private static partial void LogDeleted(ILogger logger, int amount);
 
-    [LoggerMessage(
-        EventId = 5816,
-        Level = LogLevel.Warning,
-        Message = "could not delete expired ACL tokens, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not delete expired ACL tokens, will retry: error={Error}")]
     private static partial void LogFailed(ILogger logger, string error);
 }

@@ -92,10 +92,6 @@ internal sealed partial class AclReplication
         };
     }
 
-    [LoggerMessage(
-        EventId = 5821,
-        Level = LogLevel.Warning,
-        Message = "ACL replication error (will retry if still leader): table={Table} error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "ACL replication error (will retry if still leader): table={Table} error={Error}")]
     private static partial void LogFailed(ILogger logger, string table, string error);
 }

@@ -284,9 +284,8 @@ internal sealed partial class VaultProvider : ICAProvider
     }
 
     [LoggerMessage(
-        EventId = 5513,
-        Level = LogLevel.Warning,
-        Message = "Vault has limited the new root certificate in the mount {Mount}. It expires at {End}, although "
+        LogLevel.Warning,
+        "Vault has limited the new root certificate in the mount {Mount}. It expires at {End}, although "
             + "RootCertTTL is {Wanted}. Rotate to a new RootPKIPath whose max_lease_ttl is long enough"
     )]
     private static partial void LogRootShortened(ILogger logger, string mount, GoTime end, GoDuration wanted);

@@ -56,10 +56,6 @@ internal sealed partial class VaultTokenDuty(
             ? TimeSpan.FromTicks(Math.Clamp(left.Ticks / 4, PauseMin.Ticks, PauseMax.Ticks))
             : PauseMax;
 
-    [LoggerMessage(
-        EventId = 5504,
-        Level = LogLevel.Warning,
-        Message = "could not renew the token for Vault, will retry: error={Error}"
-    )]
+    [LoggerMessage(LogLevel.Warning, "could not renew the token for Vault, will retry: error={Error}")]
     private static partial void LogFailed(ILogger logger, string error);
 }

@@ -139,10 +139,6 @@ internal sealed partial class OidcValidator : IValidator
         return claims;
     }
 
-    [LoggerMessage(
-        EventId = 5951,
-        Level = LogLevel.Debug,
-        Message = "Claims of an OIDC login: method={Method} claims={Claims}"
-    )]
+    [LoggerMessage(LogLevel.Debug, "Claims of an OIDC login: method={Method} claims={Claims}")]
     private static partial void LogClaims(ILogger logger, string method, string claims);
 }
