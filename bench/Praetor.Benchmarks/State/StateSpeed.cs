@@ -35,7 +35,7 @@ internal static class StateSpeed
         Measure(
             $"health of a service, {Instances} instances",
             200_000,
-            _ => snapshot.CheckServiceNodes(null, "web", peer: "")
+            _ => snapshot.CheckServiceNodes(null, ServiceKey.Local("web"))
         );
         Measure(
             "encode a snapshot, records",

@@ -14,7 +14,7 @@ namespace Praetor.Agent.Streaming;
 /// Identifies the subscription that serves a query. It includes the token, because the server filters the events by
 /// ACLs.
 /// </summary>
-internal readonly record struct ViewKey(string Datacenter, string Service, bool IsConnect, string Token, string Peer)
+internal readonly record struct ViewKey(string Datacenter, ServiceKey Service, bool IsConnect, string Token)
 {
     /// <summary>
     /// Limits the total length of a view's names and token, which both the agent and a server keep in memory. Longer
@@ -22,16 +22,10 @@ internal readonly record struct ViewKey(string Datacenter, string Service, bool 
     /// </summary>
     public const int LengthMax = 1024;
 
-    public int Length => Datacenter.Length + Peer.Length + Service.Length + Token.Length;
+    public int Length => Datacenter.Length + Service.Peer.Length + Service.Name.Length + Token.Length;
 
     public static ViewKey FromRequest(ServiceSpecificRequest request) =>
-        new(
-            request.Datacenter,
-            NameCase.Lower(request.ServiceName),
-            request.Connect,
-            request.Token,
-            NameCase.Lower(request.PeerName)
-        );
+        new(request.Datacenter, request.Service.ToLowerCase(), request.Connect, request.Token);
 }
 
 /// <summary>
@@ -127,7 +121,7 @@ internal sealed partial class ServiceView(
                 failures = hasWorked ? 1 : failures + 1;
             }
 
-            LogNotServed(logger, key.Service, status.Text);
+            LogNotServed(logger, key.Service.Name, status.Text);
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
@@ -326,8 +320,8 @@ internal sealed partial class ServiceView(
             return new SubscribeRequest
             {
                 Topic = key.IsConnect ? SubscriptionTopic.ServiceHealthConnect : SubscriptionTopic.ServiceHealth,
-                Key = key.Service,
-                PeerName = key.Peer,
+                Key = key.Service.Name,
+                PeerName = key.Service.Peer,
                 Datacenter = key.Datacenter,
                 Token = key.Token,
                 // Request a new snapshot for a token, whose permissions may have changed between subscriptions.

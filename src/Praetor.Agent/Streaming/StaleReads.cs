@@ -273,7 +273,7 @@ public sealed class StaleReads(
         {
             Token = ofToken.Key,
             AllowStale = true,
-            Services = [.. ofToken.Select(static it => it.Key.Service)],
+            Services = [.. ofToken.Select(static it => it.Key.Service.Name)],
         };
         var requestedAt = time.GetTimestamp();
         var result = await CallDeadline.RunAsync(
@@ -293,7 +293,7 @@ public sealed class StaleReads(
         {
             if (
                 reply is null
-                || versions[service.Key.Service].FirstOrDefault() is not { } version
+                || versions[service.Key.Service.Name].FirstOrDefault() is not { } version
                 || service.View is { IsOver: true }
             )
             {

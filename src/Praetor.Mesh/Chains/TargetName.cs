@@ -1,3 +1,4 @@
+using Praetor.Mesh.Names;
 using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Chains;
@@ -33,9 +34,9 @@ internal sealed record TargetName
     /// Returns the SNI for connections to the target. It is empty for a target at a peer, which chooses its own names.
     /// </summary>
     public string SniIn(string trustDomain) =>
-        Peer.Length > 0 ? ""
-        : Partition == Default ? $"{SubsetLabel}{Service}.{Namespace}.{Datacenter}.internal.{trustDomain}"
-        : $"{SubsetLabel}{Service}.{Namespace}.{Partition}.{Datacenter}.internal-v1.{trustDomain}";
+        Peer.Length > 0
+            ? ""
+            : MeshNaming.ServiceSni(SubsetLabel + Service, Datacenter, trustDomain, Namespace, Partition);
 
     /// <summary>
     /// Applies a route, split, redirect or failover to this target. Changing the service clears the subset, and the

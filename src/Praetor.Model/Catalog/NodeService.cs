@@ -86,4 +86,7 @@ public sealed partial record NodeService : IRaftIndexed
 
     /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
+
+    /// <summary>The service to which this instance belongs.</summary>
+    public ServiceKey Key => new(Service, PeerName);
 }

@@ -11,4 +11,6 @@ public sealed partial record PeeredServiceName
 
     /// <summary>The peer from which the service was imported, or empty for a local service.</summary>
     public string Peer { get; init; } = "";
+
+    public ServiceKey Key => new(ServiceName.Name, Peer);
 }

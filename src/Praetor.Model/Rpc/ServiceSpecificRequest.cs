@@ -1,4 +1,5 @@
 using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
 
 namespace Praetor.Model.Rpc;
 
@@ -61,4 +62,6 @@ public sealed partial record ServiceSpecificRequest : QueryOptions, IServerReque
 
     /// <summary>Whether central configuration is merged into the services.</summary>
     public bool MergeCentralConfig { get; init; }
+
+    public ServiceKey Service => new(ServiceName, PeerName);
 }

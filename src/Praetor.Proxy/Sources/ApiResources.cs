@@ -10,6 +10,7 @@ using Envoy.Type.Matcher.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Mesh.Entries;
+using Praetor.Mesh.Names;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Extensions;
@@ -176,13 +177,7 @@ internal sealed class ApiResources
             {
                 verdicts.Exceptions.Select(it => new Principal
                 {
-                    Authenticated = new()
-                    {
-                        PrincipalName = new()
-                        {
-                            Suffix = $"/svc/{(_own with { Service = it }).ToString().Split('/')[^1]}",
-                        },
-                    },
+                    Authenticated = new() { PrincipalName = new() { Suffix = $"/svc/{MeshNaming.SpiffeSegment(it)}" } },
                 }),
             },
         };
@@ -192,7 +187,7 @@ internal sealed class ApiResources
             // also have mesh certificates.
             var service = new StringMatcher
             {
-                SafeRegex = new() { Regex = "spiffe://[^/]+/ns/default/dc/[^/]+/svc/[^/]+" },
+                SafeRegex = new() { Regex = MeshNaming.ServiceIdPattern(MeshNaming.AnySegment, MeshNaming.AnySegment) },
             };
             rules
                 .Policies["intentions"]
@@ -267,7 +262,7 @@ internal sealed class ApiResources
             addresses,
             ReadTimeout(upstream.Config, "connect_timeout_ms", 10_000)
         );
-        var sni = $"{expected.Service}.default.{expected.Datacenter}.internal.{expected.Host}";
+        var sni = MeshNaming.ServiceSni(expected.Service, expected.Datacenter, expected.Host);
         cluster.TransportSocket = new()
         {
             TypedConfig = Any.Pack(new UpstreamTlsContext { CommonTlsContext = tls, Sni = sni }),
@@ -275,9 +270,15 @@ internal sealed class ApiResources
         return cluster;
     }
 
-    private string FormatClusterName(AgentUpstream upstream) =>
-        $"{upstream.DestinationName}.default.{(upstream.Datacenter is "" ? _own.Datacenter : upstream.Datacenter)}.{(upstream.DestinationType == "prepared_query" ? "query" : "internal")}.{_own.Host}"
-        + upstream.DestinationPeer;
+    private string FormatClusterName(AgentUpstream upstream)
+    {
+        var datacenter = upstream.Datacenter is "" ? _own.Datacenter : upstream.Datacenter;
+        var name =
+            upstream.DestinationType == "prepared_query"
+                ? MeshNaming.QuerySni(upstream.DestinationName, datacenter, _own.Host)
+                : MeshNaming.ServiceSni(upstream.DestinationName, datacenter, _own.Host);
+        return name + upstream.DestinationPeer;
+    }
 
     private static Cluster BuildCluster(string name, IEnumerable<Address> addresses, Duration connectTimeout) =>
         new()

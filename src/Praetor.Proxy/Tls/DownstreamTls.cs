@@ -5,6 +5,7 @@ using Envoy.Config.Core.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
+using Praetor.Mesh.Names;
 using Praetor.Mesh.Spiffe;
 using Praetor.Proxy.Resources;
 
@@ -58,7 +59,7 @@ internal sealed class DownstreamTls
         _origins =
         [
             .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(OwnUri, out var id, out _) ? [id.Host] : [])).Select(
-                static it => $"spiffe://{it}/"
+                MeshNaming.SpiffePrefix
             ),
         ];
         (_versions, _suites) = (

@@ -179,10 +179,10 @@ internal sealed class CatalogReadHandlers(
 
         if (request.Connect)
         {
-            return view.ConnectServiceNodes(watch, request.ServiceName, request.PeerName);
+            return view.ConnectServiceNodes(watch, request.Service);
         }
 
-        return view.ServiceNodes(watch, request.ServiceName, request.PeerName);
+        return view.ServiceNodes(watch, request.Service);
     }
 
     private ValueTask<RpcResult<IndexedNodeServices>> NodeServicesAsync(
@@ -268,7 +268,7 @@ internal sealed class CatalogReadHandlers(
     ) =>
         ValueTask.FromResult<RpcResult<string>>(
             caller.Permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName)
-                ? store.View().FindVirtualIP(request.ServiceName, request.PeerName)
+                ? store.View().FindVirtualIP(request.Service)
                 : caller.Permissions.Denial(AclResource.Service, AclAccess.Read, request.ServiceName)
         );
 

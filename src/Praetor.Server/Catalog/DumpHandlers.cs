@@ -171,7 +171,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         var isFiltered = readableLinks.Count < links.Count;
         foreach (var link in readableLinks)
         {
-            var instances = view.CheckServiceNodes(watch, link.Service.Name, peer: "");
+            var instances = view.CheckServiceNodes(watch, ServiceKey.Local(link.Service.Name));
             index = Math.Max(index, instances.Index);
             var readable = permissions.Readable(instances.Value, CatalogPermissions.CanRead);
             isFiltered |= readable.Count < instances.Value.Count;

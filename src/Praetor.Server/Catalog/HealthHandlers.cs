@@ -50,7 +50,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             caller,
             request.Source,
             request.NodeMetaFilters,
-            (view, watch, meta) => view.ServiceChecks(watch, request.ServiceName, request.PeerName, meta),
+            (view, watch, meta) => view.ServiceChecks(watch, request.Service, meta),
             cancellationToken
         );
 
@@ -199,10 +199,10 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
 
         if (request.Connect)
         {
-            return view.CheckConnectServiceNodes(watch, request.ServiceName, request.PeerName);
+            return view.CheckConnectServiceNodes(watch, request.Service);
         }
 
-        return view.CheckServiceNodes(watch, request.ServiceName, request.PeerName);
+        return view.CheckServiceNodes(watch, request.Service);
     }
 
     private ValueTask<RpcResult<ServiceVersions>> ServiceVersionsAsync(
@@ -230,7 +230,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
     ) =>
         from name in (request.Services ?? []).Distinct(NameCase.Comparer)
         where name.Length > 0 && permissions.CanRead(AclResource.Service, name, "")
-        let found = view.CheckServiceNodes(null, name, peer: "")
+        let found = view.CheckServiceNodes(null, ServiceKey.Local(name))
         let readable = permissions.Readable(found.Value, CatalogPermissions.CanRead).Count
         // An anonymous client must not learn that ACLs have hidden some instances.
         where readable > 0 && (readable == found.Value.Count || permissions.IsAnonymous)

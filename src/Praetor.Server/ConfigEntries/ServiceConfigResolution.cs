@@ -124,21 +124,20 @@ internal static class ServiceConfigResolution
         Func<string, string> protocolOf
     )
     {
-        var overrides = (configured?.Overrides ?? []).ToLookup(static it => Named(it.Name, it.Peer));
+        var overrides = (configured?.Overrides ?? []).ToLookup(static it => new ServiceKey(it.Name, it.Peer));
         var names = (request.UpstreamServiceNames ?? [])
+            .Select(static it => it.Key)
             .Concat(overrides.Select(static it => it.Key))
-            .Prepend(Named(Wildcard, ""))
-            .Distinct()
-            .OrderBy(static it => it.ServiceName.Name, StringComparer.Ordinal)
-            .ThenBy(static it => it.Peer, StringComparer.Ordinal);
+            .Prepend(ServiceKey.Local(Wildcard))
+            .Distinct();
         var all = new List<UpstreamSettings>();
         var bytes = 0L;
-        foreach (var name in names)
+        foreach (var name in ServiceKey.Sort(names))
         {
             var config = new SortedList<string, object?>(StringComparer.Ordinal);
-            if (name.Peer.Length == 0 && name.ServiceName.Name != Wildcard)
+            if (name.IsLocal && name.Name != Wildcard)
             {
-                config.SetAny("protocol", protocolOf(name.ServiceName.Name));
+                config.SetAny("protocol", protocolOf(name.Name));
             }
 
             config.SetMeshGateway(reply.MeshGateway);
@@ -147,7 +146,7 @@ internal static class ServiceConfigResolution
             overrides[name].FirstOrDefault()?.AddTo(config);
             if (config.Count > 0)
             {
-                all.Add(new UpstreamSettings { Upstream = name, Config = config });
+                all.Add(new UpstreamSettings { Upstream = name.ToWire(), Config = config });
                 bytes += WireRecords.Encode(all[^1]).Length;
             }
 
@@ -159,11 +158,4 @@ internal static class ServiceConfigResolution
 
         return all;
     }
-
-    private static PeeredServiceName Named(string service, string peer) =>
-        new()
-        {
-            ServiceName = new ServiceName { Name = service },
-            Peer = peer,
-        };
 }

@@ -154,7 +154,7 @@ internal sealed class FindingHandlers(
             isAdmitted: node => view.AclTokenByAccessor(MachineTokens.DeriveAgentAccessor(node)) is not null
         );
         var losses = LostServices
-            .In(events, service => view.CheckServiceNodes(null, service, peer: "").Value.Count > 0)
+            .In(events, service => view.CheckServiceNodes(null, ServiceKey.Local(service)).Value.Count > 0)
             .Where(it => permissions.CanReadService(it.Service))
             .Concat(departures)
             .Where(it => permissions.CanReadNode(it.Node));
@@ -167,7 +167,7 @@ internal sealed class FindingHandlers(
 
     private CurrentServers ServersIn(StateView view)
     {
-        var servers = view.CheckServiceNodes(null, CatalogFindings.ServersService, peer: "").Value;
+        var servers = view.CheckServiceNodes(null, ServiceKey.Local(CatalogFindings.ServersService)).Value;
         var alive = servers
             .Where(static it =>
                 it.Checks?.Any(static check =>

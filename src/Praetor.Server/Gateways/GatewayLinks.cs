@@ -48,7 +48,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
             )
         )
         {
-            var found = view.CheckServiceNodes(watch, gateway.Name, peer: "");
+            var found = view.CheckServiceNodes(watch, ServiceKey.Local(gateway.Name));
             index = Math.Max(index, found.Index);
             instances.AddRange(found.Value);
         }
@@ -108,7 +108,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
         : "";
 
     private IEnumerable<NodeService> ListInstances(string service) =>
-        view.CheckServiceNodes(null, service, peer: "")
+        view.CheckServiceNodes(null, ServiceKey.Local(service))
             .Value.Select(static it => it.Service)
             .OfType<NodeService>()
             .Where(static it => it.Kind == ServiceKinds.Typical);

@@ -1,5 +1,6 @@
 using Praetor.Mesh.Chains;
 using Praetor.Mesh.Spiffe;
+using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
@@ -58,7 +59,7 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
         {
             chain = chain with
             {
-                AutoVirtualIPs = [view.FindVirtualIP(request.Name, peer: "")],
+                AutoVirtualIPs = [view.FindVirtualIP(ServiceKey.Local(request.Name))],
                 ManualVirtualIPs = addresses.ManualIPs ?? [],
             };
         }

@@ -166,9 +166,13 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
 
             var decision = side.Decisions[name] = Summarize(decidingOf(name));
             side.Sources[name] = ClassifySource(isDeclared, decision);
-            var proxies = Read(view.CheckConnectServiceNodes(watch, name, peer: ""))
+            var proxies = Read(view.CheckConnectServiceNodes(watch, ServiceKey.Local(name)))
                 .Where(static it => it.Service?.Kind == ServiceKinds.ConnectProxy);
-            List<CheckServiceNode> instances = [.. Read(view.CheckServiceNodes(watch, name, peer: "")), .. proxies];
+            List<CheckServiceNode> instances =
+            [
+                .. Read(view.CheckServiceNodes(watch, ServiceKey.Local(name))),
+                .. proxies,
+            ];
             side.IsFiltered |= instances.RemoveAll(it => !permissions.CanRead(it)) > 0;
             side.Instances.AddRange(instances);
         }
@@ -209,7 +213,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         };
 
     private bool IsOnlyRouted(string name) =>
-        view.CheckServiceNodes(null, name, peer: "").Value.Count == 0
+        view.CheckServiceNodes(null, ServiceKey.Local(name)).Value.Count == 0
         && RoutingEntries.Kinds.Any(kind => _entries.Find(kind, name) is not null);
 
     private string ResolveProtocol(string kind)

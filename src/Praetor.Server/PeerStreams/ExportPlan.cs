@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Names;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.Catalog;
 using Praetor.State;
@@ -50,7 +51,7 @@ internal sealed class ExportPlan
             var targets = Protocols.IsHttp(protocol) ? [] : exports.GetTargets(name).Select(static it => it.Service);
             var identity = new PeeringServiceMeta
             {
-                Sni = [$"{name}.{SpiffeId.Default}.{SpiffeId.Default}.{peer}.external.{domain}"],
+                Sni = [MeshNaming.ExportSni(new ServiceKey(name, peer), domain)],
                 SpiffeID =
                 [
                     FormatSpiffeId(name),
@@ -90,7 +91,7 @@ internal sealed class ExportPlan
 
         if (Listed.Contains(id))
         {
-            return ExportedInstances.Build(view.CheckServiceNodes(watch, id, peer: "").Value);
+            return ExportedInstances.Build(view.CheckServiceNodes(watch, ServiceKey.Local(id)).Value);
         }
 
         return null;

@@ -14,11 +14,11 @@ internal sealed class ImportPlan
     private readonly StateView _view;
     private readonly string _peer;
 
-    public ImportPlan(StateView view, string name, string peer, IReadOnlyList<ImportedInstance> wanted)
+    public ImportPlan(StateView view, ServiceKey service, IReadOnlyList<ImportedInstance> wanted)
     {
-        (_view, _peer) = (view, peer);
+        (_view, _peer) = (view, service.Peer);
         var stale = new SortedDictionary<string, CheckServiceNode>(StringComparer.Ordinal);
-        foreach (var instance in view.CheckServiceNodes(null, name, peer).Value)
+        foreach (var instance in view.CheckServiceNodes(null, service).Value)
         {
             stale[BuildKey(instance.Node, instance.Service)] = instance;
         }

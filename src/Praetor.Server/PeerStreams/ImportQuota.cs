@@ -38,7 +38,7 @@ internal sealed class ImportQuota(
             return SizeLimits.Reject($"a node would have more than {SizeLimits.Peers.InstancesOfNode} instances");
         }
 
-        var stored = view.CheckServiceNodes(null, name, peer).Value;
+        var stored = view.CheckServiceNodes(null, new ServiceKey(name, peer)).Value;
         var (before, after) = (
             stored.Sum(GetWeight),
             wanted.Sum(static it => GetWeight(it.Node, it.Service, it.Checks))
@@ -61,7 +61,7 @@ internal sealed class ImportQuota(
         if (
             wanted
                 is [{ Service: { Kind: ServiceKinds.ConnectProxy, Proxy.DestinationServiceName: var destination } }, ..]
-            && view.FindVirtualIP(destination, peer).Length == 0
+            && view.FindVirtualIP(new ServiceKey(destination, peer)).Length == 0
             && view.CountVirtualIPs(peer) >= addressesMax
         )
         {

@@ -78,7 +78,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         }
 
         // The cost of the diff also depends on the stored instances.
-        var stored = parts.Store.View().CheckServiceNodes(null, name, peering.Name).Value.Count;
+        var stored = parts.Store.View().CheckServiceNodes(null, new ServiceKey(name, peering.Name)).Value.Count;
         await PaceAsync((instances.Count + stored) / 8, cancellationToken);
 
         var began = parts.Time.GetTimestamp();
@@ -88,7 +88,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             usable < FeatureLevel.AllFeatures
             && FeatureSearch.In(instances.Select(static it => it.Service))?.Level > usable;
         var wanted = ImportRules.Rewritten(peering.Name, instances, dropsPorts);
-        var plan = new ImportPlan(view, name, peering.Name, wanted);
+        var plan = new ImportPlan(view, new ServiceKey(name, peering.Name), wanted);
         var excess = plan.Entries.Count == 0 ? null : _quota.Admit(view, name, wanted);
         var comparing = (int)parts.Time.GetElapsedTime(began).TotalMilliseconds * CostOfMillisecond;
         await PaceAsync(plan.Visits + comparing, cancellationToken);

@@ -45,7 +45,7 @@ internal static class PeerAddresses
     /// </summary>
     public static IReadOnlyList<(string Node, string Address)> ListServers(StateView view, WatchSet? watch) =>
         [
-            .. from it in view.CheckServiceNodes(watch, "consul", peer: "").Value
+            .. from it in view.CheckServiceNodes(watch, ServiceKey.Local("consul")).Value
             let meta = it.Service?.Meta
             let port = ParsePort(meta?.GetValueOrDefault("grpc_tls_port") ?? meta?.GetValueOrDefault("grpc_port"))
             where port > 0

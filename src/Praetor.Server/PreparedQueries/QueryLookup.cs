@@ -123,8 +123,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         var service = query.Service;
         var (_, instances) =
             connect || service.Connect
-                ? view.CheckConnectServiceNodes(null, service.Service, service.Peer)
-                : view.CheckServiceNodes(null, service.Service, service.Peer);
+                ? view.CheckConnectServiceNodes(null, new ServiceKey(service.Service, service.Peer))
+                : view.CheckServiceNodes(null, new ServiceKey(service.Service, service.Peer));
         var readable = permissions.Readable(instances, CatalogPermissions.CanRead);
 
         // Skip building the filter for an empty list. A failover runs the query for each peer, and most peers have no

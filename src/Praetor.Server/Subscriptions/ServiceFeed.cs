@@ -8,19 +8,16 @@ namespace Praetor.Server.Subscriptions;
 /// <summary>Identifies a feed. The names of services and peers are case-insensitive.</summary>
 internal readonly record struct FeedSubject
 {
-    public FeedSubject(bool isConnect, string service, string peer)
+    public FeedSubject(bool isConnect, ServiceKey service)
     {
         IsConnect = isConnect;
-        Peer = NameCase.Lower(peer);
-        Service = NameCase.Lower(service);
+        Service = service.ToLowerCase();
     }
 
     /// <summary>Whether the instances that take the service's mesh traffic are meant, instead of its own.</summary>
     public bool IsConnect { get; }
 
-    public string Peer { get; }
-
-    public string Service { get; }
+    public ServiceKey Service { get; }
 }
 
 /// <summary>

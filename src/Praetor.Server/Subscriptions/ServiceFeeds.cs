@@ -94,8 +94,8 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
 
         var view = store.View();
         var (index, instances) = feed.Subject.IsConnect
-            ? view.CheckConnectServiceNodes(null, feed.Subject.Service, feed.Subject.Peer)
-            : view.CheckServiceNodes(null, feed.Subject.Service, feed.Subject.Peer);
+            ? view.CheckConnectServiceNodes(null, feed.Subject.Service)
+            : view.CheckServiceNodes(null, feed.Subject.Service);
         var snapshot = new FeedSnapshot(Math.Max(index, 1), instances, view.Version, position, time.GetTimestamp());
         lock (_gate)
         {
@@ -235,13 +235,15 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
     {
         var feeds =
             gateway
-                .Services?.Select(name => _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, name, peer: "")))
+                .Services?.Select(name =>
+                    _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, ServiceKey.Local(name)))
+                )
                 .OfType<ServiceFeed>()
-            ?? _feeds.Values.Where(static feed => feed.Subject is { IsConnect: true, Peer: "" });
+            ?? _feeds.Values.Where(static feed => feed.Subject is { IsConnect: true, Service.IsLocal: true });
         var count = 0;
         foreach (var feed in feeds)
         {
-            foreach (var change in gateway.For(feed.Subject.Service))
+            foreach (var change in gateway.For(feed.Subject.Service.Name))
             {
                 Add(concerned, feed, change);
                 count++;
@@ -269,7 +271,9 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
     private ServiceFeed? FindFeed(CheckServiceNode instance, string? name, bool isConnect) =>
         name is null
             ? null
-            : _feeds.GetValueOrDefault(new FeedSubject(isConnect, name, instance.Service?.PeerName ?? ""));
+            : _feeds.GetValueOrDefault(
+                new FeedSubject(isConnect, new ServiceKey(name, instance.Service?.PeerName ?? ""))
+            );
 
     private bool IsRecent(FeedSnapshot snapshot) => time.GetElapsedTime(snapshot.MadeAt) < SnapshotAgeMax;
 }

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
+using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Server.Requests;
@@ -79,8 +80,7 @@ internal sealed partial class ServiceSubscriptions(
 
         var subject = new FeedSubject(
             request.Topic == SubscriptionTopic.ServiceHealthConnect,
-            request.Key,
-            request.PeerName
+            new ServiceKey(request.Key, request.PeerName)
         );
         var cursor = feeds.Enter(subject);
         try

@@ -60,7 +60,7 @@ public sealed partial class StateTransaction
 
     private void AdvanceServiceIndexes(NodeService service)
     {
-        IndexTable.Set(_store, IndexTable.ForService(service.Service, service.PeerName), Index);
+        IndexTable.Set(_store, IndexTable.ForService(service.Key), Index);
         AdvanceKindIndex(service.Kind, service.PeerName);
     }
 

@@ -48,7 +48,7 @@ public sealed partial class StateTransaction
 
         var isNewName = !KindNames.Has(_store, written);
         var record = new ServiceRecord(owner.Name, written);
-        var isNewInMesh = record.ProxiedName is { } proxied && !IsInMesh(proxied, written.PeerName);
+        var isNewInMesh = record.ProxiedName is { } proxied && !IsInMesh(new ServiceKey(proxied, written.PeerName));
         var isRenamed = present is not null && !NameCase.Same(present.Service.Service, written.Service);
         var isFirstPlain = !isNewName && IsPlain(written) && !View.IsOutsideMesh(written.Service);
         Schema.Services.Put(_store, record);
@@ -127,12 +127,12 @@ public sealed partial class StateTransaction
         AdvanceIndexesOfFormerRoles(record, successor: null);
         if (!IsUnderWildcardGateway(record.Service))
         {
-            ReleaseVirtualIP(record.Service.Service, peer);
+            ReleaseVirtualIP(new ServiceKey(record.Service.Service, peer));
         }
 
         if (record.ProxiedName is { } proxied && ProxiesKeepVirtualIPs)
         {
-            ReleaseVirtualIP(proxied, peer);
+            ReleaseVirtualIP(new ServiceKey(proxied, peer));
         }
     }
 
@@ -167,8 +167,8 @@ public sealed partial class StateTransaction
     /// <summary>Advances the indexes of a service name that has lost an instance, possibly its last.</summary>
     private void AdvanceIndexesOfFormerName(ServiceRecord record)
     {
-        var (peer, name) = (record.Service.PeerName, record.Service.Service);
-        AdvanceKindIndex(record.Service.Kind, peer);
+        var service = record.Service.Key;
+        AdvanceKindIndex(record.Service.Kind, service.Peer);
         if (!KindNames.Has(_store, record.Service))
         {
             KindNamesChanged(record.Service);
@@ -179,14 +179,14 @@ public sealed partial class StateTransaction
             IndexTable.Set(_store, IndexTable.MeshTopology, Index);
         }
 
-        if (Schema.Instances.Any(_store, Keys.Create(peer, name)))
+        if (Schema.Instances.Any(_store, Keys.Create(service)))
         {
-            IndexTable.Set(_store, IndexTable.ForService(name, peer), Index);
+            IndexTable.Set(_store, IndexTable.ForService(service), Index);
             return;
         }
 
-        IndexTable.Remove(_store, IndexTable.ForService(name, peer));
-        IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
+        IndexTable.Remove(_store, IndexTable.ForService(service));
+        IndexTable.Set(_store, IndexTable.ServiceExtinction(service.Peer), Index);
     }
 
     /// <summary>Advances the indexes of the mesh queries that no longer find a deleted or replaced instance.</summary>
@@ -207,7 +207,11 @@ public sealed partial class StateTransaction
         var remaining = Schema.ServicesByProxied.Prefix(_store, Keys.Create(peer, proxied));
         if (remaining.MoveNext())
         {
-            IndexTable.Set(_store, IndexTable.ForService(remaining.Current.Service.Service, peer), Index);
+            IndexTable.Set(
+                _store,
+                IndexTable.ForService(new ServiceKey(remaining.Current.Service.Service, peer)),
+                Index
+            );
             return;
         }
 
@@ -234,7 +238,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    private bool IsInMesh(string name, string peer) => Schema.ServicesByProxied.Any(_store, Keys.Create(peer, name));
+    private bool IsInMesh(ServiceKey service) => Schema.ServicesByProxied.Any(_store, Keys.Create(service));
 
     /// <summary>
     /// Whether a service calls others through the mesh. Upstreams that only hold defaults for all others do not count.

@@ -49,8 +49,8 @@ public sealed partial class StateView
     }
 
     /// <summary>The virtual address of a service; empty if it has none.</summary>
-    public string FindVirtualIP(string service, string peer) =>
-        Schema.VirtualIPs.Find(_view, Keys.Create(peer, service)) is { } found ? VirtualAddress.Format(found.IP) : "";
+    public string FindVirtualIP(ServiceKey service) =>
+        Schema.VirtualIPs.Find(_view, Keys.Create(service)) is { } found ? VirtualAddress.Format(found.IP) : "";
 
     /// <summary>
     /// The names of all services, each with the tags that any of its instances has. All readers get the same object
@@ -100,10 +100,10 @@ public sealed partial class StateView
     }
 
     /// <summary>The instances of a service with the addresses of their nodes, by node and ID.</summary>
-    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodes(WatchSet? watch, string service, string peer)
+    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodes(WatchSet? watch, ServiceKey service)
     {
-        var instances = ToList(Schema.Instances.Prefix(_view, Keys.Create(peer, service)));
-        var index = ServiceIndex(watch, service, peer, instances.Count > 0, withChecks: false);
+        var instances = ToList(Schema.Instances.Prefix(_view, Keys.Create(service)));
+        var index = ServiceIndex(watch, service, instances.Count > 0, withChecks: false);
         return new(index, instances.ConvertAll(ToServiceNode));
     }
 
@@ -146,9 +146,9 @@ public sealed partial class StateView
     /// The instances that take mesh traffic for a service: its proxies, itself if it is native, and its terminating
     /// gateways.
     /// </summary>
-    public Indexed<IReadOnlyList<ServiceNode>> ConnectServiceNodes(WatchSet? watch, string service, string peer)
+    public Indexed<IReadOnlyList<ServiceNode>> ConnectServiceNodes(WatchSet? watch, ServiceKey service)
     {
-        var (index, instances) = ConnectInstances(watch, service, peer, withChecks: false);
+        var (index, instances) = ConnectInstances(watch, service, withChecks: false);
         return new(index, instances.ConvertAll(ToServiceNode));
     }
 

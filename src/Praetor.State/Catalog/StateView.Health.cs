@@ -20,28 +20,25 @@ public sealed partial class StateView
 
     /// <summary>The checks of all instances of a service, by node and ID.</summary>
     /// <param name="watch">Collects the keys that the result depends on.</param>
-    /// <param name="service">The service's name.</param>
-    /// <param name="peer">The peer they were imported from; empty for our own.</param>
     /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain; null for no condition.</param>
     public Indexed<IReadOnlyList<HealthCheck>> ServiceChecks(
         WatchSet? watch,
-        string service,
-        string peer,
+        ServiceKey service,
         IReadOnlyDictionary<string, string>? nodeMeta = null
     )
     {
-        var key = Keys.Create(peer, service);
+        var key = Keys.Create(service);
         var checks = ToList(Schema.ChecksByServiceName.Prefix(_view, key));
         if (nodeMeta is null)
         {
             watch?.AddPrefix(this, Schema.ChecksByServiceName.Tree, key);
-            return new(ChecksIndex(peer), checks);
+            return new(ChecksIndex(service.Peer), checks);
         }
 
         // With a node filter, Consul was observed to return the service's index, which node and check changes also
         // advance.
-        var index = ServiceIndex(watch, service, peer, Schema.Instances.Any(_view, key), withChecks: true);
-        return new(index, OnNodesWith(nodeMeta, checks, peer));
+        var index = ServiceIndex(watch, service, Schema.Instances.Any(_view, key), withChecks: true);
+        return new(index, OnNodesWith(nodeMeta, checks, service.Peer));
     }
 
     /// <summary>The checks of a status, or all of them for <see cref="HealthStatus.Any"/>, by node and ID.</summary>
@@ -82,20 +79,19 @@ public sealed partial class StateView
     /// The instances of a service with their nodes and checks, sorted by node and ID. An unchanged instance or list is
     /// the same object in every result, so callers can cache derived values by its identity.
     /// </summary>
-    public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, string service, string peer)
+    public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, ServiceKey service)
     {
-        var instances = InstanceLists.Get(_view, Keys.In(stackalloc byte[KeyWriter.StackSize], peer, service));
-        return new(ServiceIndex(watch, service, peer, instances.Count > 0, withChecks: true), instances);
+        var instances = InstanceLists.Get(
+            _view,
+            Keys.In(stackalloc byte[KeyWriter.StackSize], service.Peer, service.Name)
+        );
+        return new(ServiceIndex(watch, service, instances.Count > 0, withChecks: true), instances);
     }
 
     /// <summary>The instances that accept mesh traffic for a service, with their nodes and checks.</summary>
-    public Indexed<IReadOnlyList<CheckServiceNode>> CheckConnectServiceNodes(
-        WatchSet? watch,
-        string service,
-        string peer
-    )
+    public Indexed<IReadOnlyList<CheckServiceNode>> CheckConnectServiceNodes(WatchSet? watch, ServiceKey service)
     {
-        var (index, instances) = ConnectInstances(watch, service, peer, withChecks: true);
+        var (index, instances) = ConnectInstances(watch, service, withChecks: true);
         return new(index, instances);
     }
 
@@ -116,30 +112,28 @@ public sealed partial class StateView
 
     private (ulong Index, List<CheckServiceNode> Instances) ConnectInstances(
         WatchSet? watch,
-        string service,
-        string peer,
+        ServiceKey service,
         bool withChecks
     )
     {
-        var (index, instances) = ProxyInstances(watch, service, peer, withChecks);
-        var gateways = peer.Length == 0 ? TerminatingInstances(watch, service) : new(0, []);
+        var (index, instances) = ProxyInstances(watch, service, withChecks);
+        var gateways = service.IsLocal ? TerminatingInstances(watch, service.Name) : new(0, []);
         instances.AddRange(gateways.Value);
         return (Math.Max(index, gateways.Index), instances);
     }
 
     private (ulong Index, List<CheckServiceNode> Instances) ProxyInstances(
         WatchSet? watch,
-        string service,
-        string peer,
+        ServiceKey service,
         bool withChecks
     )
     {
-        watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Create(peer, service));
+        watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Create(service));
         var instances = new List<CheckServiceNode>();
         var names = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var record in Schema.ServicesByProxied.Prefix(_view, Keys.Create(peer, service)))
+        foreach (var record in Schema.ServicesByProxied.Prefix(_view, Keys.Create(service)))
         {
-            var key = Keys.Create(peer, record.Service.Service, record.Node, record.Service.ID);
+            var key = Keys.Create(service.Peer, record.Service.Service, record.Node, record.Service.ID);
             // Not null: every service has its instance.
             instances.Add(Schema.Instances.Find(_view, key)!);
             names.Add(record.Service.Service);
@@ -147,24 +141,25 @@ public sealed partial class StateView
 
         if (names.Count == 0)
         {
-            return (MissingServiceIndex(watch, peer, withChecks), instances);
+            return (MissingServiceIndex(watch, service.Peer, withChecks), instances);
         }
 
         var index = 0UL;
         foreach (var name in names)
         {
-            WatchIndex(watch, IndexTable.ForService(name, peer));
-            index = Math.Max(index, IndexTable.Max(_view, IndexTable.ForService(name, peer)));
+            var ofProxy = IndexTable.ForService(service with { Name = name });
+            WatchIndex(watch, ofProxy);
+            index = Math.Max(index, IndexTable.Max(_view, ofProxy));
         }
 
         return (index, instances);
     }
 
-    private ulong ServiceIndex(WatchSet? watch, string service, string peer, bool exists, bool withChecks)
+    private ulong ServiceIndex(WatchSet? watch, ServiceKey service, bool exists, bool withChecks)
     {
-        var own = IndexTable.ForService(service, peer);
+        var own = IndexTable.ForService(service);
         WatchIndex(watch, own);
-        return exists ? IndexTable.Max(_view, own) : MissingServiceIndex(watch, peer, withChecks);
+        return exists ? IndexTable.Max(_view, own) : MissingServiceIndex(watch, service.Peer, withChecks);
     }
 
     /// <summary>

@@ -46,7 +46,7 @@ public sealed partial class StateTransaction
         }
 
         var listed = NamesListedBy(gateway);
-        listed.ForEach(name => EnsureVirtualIP(name, peer: ""));
+        listed.ForEach(name => EnsureVirtualIP(ServiceKey.Local(name)));
         var instances = ListGatewayInstances(gateway);
         foreach (var (node, service) in instances)
         {
@@ -64,9 +64,9 @@ public sealed partial class StateTransaction
         var isServed = instances.Exists(static it => it.Service.Kind == ServiceKinds.TerminatingGateway);
         foreach (var name in NamesListedBy(before).Except(listed, StringComparer.Ordinal))
         {
-            if (!isServed && !IsInMesh(name, peer: ""))
+            if (!isServed && !IsInMesh(ServiceKey.Local(name)))
             {
-                ReleaseVirtualIP(name, peer: "");
+                ReleaseVirtualIP(ServiceKey.Local(name));
             }
         }
     }

@@ -109,7 +109,7 @@ public sealed partial class StateTransaction
         var addresses = new SortedDictionary<string, ServiceAddress>(StringComparer.Ordinal);
         foreach (var (tag, owner) in owners)
         {
-            if (EnsureVirtualIP(owner, service.PeerName) is { } address)
+            if (EnsureVirtualIP(new ServiceKey(owner, service.PeerName)) is { } address)
             {
                 addresses[tag] = new ServiceAddress { Address = address, Port = port };
             }
@@ -154,20 +154,20 @@ public sealed partial class StateTransaction
 
         if (isDeleted)
         {
-            ReleaseVirtualIP(entry.Name, peer: "");
+            ReleaseVirtualIP(ServiceKey.Local(entry.Name));
         }
         else if (IsFeatureEnabled(FeatureFlags.VirtualIPs))
         {
-            EnsureVirtualIP(entry.Name, peer: "");
+            EnsureVirtualIP(ServiceKey.Local(entry.Name));
         }
     }
 
     /// <summary>
     /// Returns a service's virtual IP, and allocates one if necessary. Null if the range is exhausted.
     /// </summary>
-    private string? EnsureVirtualIP(string service, string peer)
+    private string? EnsureVirtualIP(ServiceKey service)
     {
-        if (Schema.VirtualIPs.Find(_store, Keys.Create(peer, service)) is { } present)
+        if (Schema.VirtualIPs.Find(_store, Keys.Create(service)) is { } present)
         {
             return VirtualAddress.Format(present.IP);
         }
@@ -177,17 +177,7 @@ public sealed partial class StateTransaction
             return null;
         }
 
-        PutVirtualIP(
-            new ServiceVirtualIP
-            {
-                Service = new PeeredServiceName
-                {
-                    ServiceName = new ServiceName { Name = service },
-                    Peer = peer,
-                },
-                IP = address,
-            }
-        );
+        PutVirtualIP(new ServiceVirtualIP { Service = service.ToWire(), IP = address });
         return VirtualAddress.Format(address);
     }
 
@@ -195,18 +185,18 @@ public sealed partial class StateTransaction
     /// Releases a virtual IP, unless the service has an instance, a config entry or a terminating gateway. A proxy
     /// alone keeps the IP only if <see cref="ProxiesKeepVirtualIPs"/>.
     /// </summary>
-    private void ReleaseVirtualIP(string service, string peer)
+    private void ReleaseVirtualIP(ServiceKey service)
     {
-        var key = Keys.Create(peer, service);
+        var key = Keys.Create(service);
         if (
             Schema.VirtualIPs.Find(_store, key) is not { } released
             || Schema.Instances.Any(_store, key)
             || Array.Exists(
                 KindsWithVirtualIP,
-                kind => Schema.ConfigEntries.Find(_store, Keys.Create(kind, service)) is not null
+                kind => Schema.ConfigEntries.Find(_store, Keys.Create(kind, service.Name)) is not null
             )
-            || GatewaysListing(service).Any()
-            || (IsInMesh(service, peer) && ProxiesKeepVirtualIPs)
+            || GatewaysListing(service.Name).Any()
+            || (IsInMesh(service) && ProxiesKeepVirtualIPs)
         )
         {
             return;
@@ -214,7 +204,7 @@ public sealed partial class StateTransaction
 
         Schema.VirtualIPs.Remove(_store, key);
         Schema.FreeVirtualIPs.Put(_store, new FreeVirtualIP { IP = released.IP });
-        AdvanceVirtualIPIndexes(peer);
+        AdvanceVirtualIPIndexes(service.Peer);
     }
 
     private byte[]? TakeFreeVirtualIP()

@@ -42,7 +42,7 @@ public sealed partial class StateView
     /// The instances of a terminating gateway, without instances of other kinds that have the same name.
     /// </summary>
     public IEnumerable<CheckServiceNode> ListTerminatingInstances(ConfigEntry gateway) =>
-        CheckServiceNodes(null, gateway.Name, peer: "")
+        CheckServiceNodes(null, ServiceKey.Local(gateway.Name))
             .Value.Where(static it => it.Service?.Kind == ServiceKinds.TerminatingGateway);
 
     /// <summary>The instances of the terminating gateways that serve one of our own services.</summary>
@@ -53,13 +53,13 @@ public sealed partial class StateView
         if (gateways.Any(HasWildcard))
         {
             ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service);
-            index = Math.Max(index, Math.Max(entriesIndex, CheckServiceNodes(watch, service, peer: "").Index));
+            index = Math.Max(index, Math.Max(entriesIndex, CheckServiceNodes(watch, ServiceKey.Local(service)).Index));
         }
 
         var instances = new List<CheckServiceNode>();
         foreach (var gateway in gateways.Where(it => IsLinked(it, service)))
         {
-            index = Math.Max(index, CheckServiceNodes(watch, gateway.Name, peer: "").Index);
+            index = Math.Max(index, CheckServiceNodes(watch, ServiceKey.Local(gateway.Name)).Index);
             instances.AddRange(ListTerminatingInstances(gateway));
         }
 

@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
@@ -123,7 +124,7 @@ public sealed partial class StateView
     private bool IsOutsideCatalog(WatchSet? watch, string service) =>
         ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>().Destination
             is not null
-        && ServiceNodes(null, service, peer: "").Value.Count == 0;
+        && ServiceNodes(null, ServiceKey.Local(service)).Value.Count == 0;
 
     /// <summary>
     /// Finds the intentions with a matching source. Null destinations means all. Only matching intentions are built and

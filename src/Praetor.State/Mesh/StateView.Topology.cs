@@ -39,7 +39,7 @@ public sealed partial class StateView
         // Watch each name too. An instance that changes its kind advances only the indexes of its new kind, its name
         // and the service table.
         var instances = ListNamesByKind(null, kind)
-            .Value.SelectMany(name => CheckServiceNodes(watch, name, peer: "").Value);
+            .Value.SelectMany(name => CheckServiceNodes(watch, ServiceKey.Local(name)).Value);
         return new(
             IndexTable.Max(_view, changes, IndexTable.Scoped(IndexTable.Services, peer: "")),
             [.. instances.Where(it => it.Service?.Kind == kind)]

@@ -59,7 +59,7 @@ internal static class IndexTable
     public static string NodeExtinction(string peer) => Scoped("node_last_extinction", peer);
 
     /// <summary>The last change of a service's instances, their nodes or their checks.</summary>
-    public static string ForService(string service, string peer) => $"peer.{GetPeerScope(peer)}:service.{service}";
+    public static string ForService(ServiceKey service) => $"peer.{GetPeerScope(service.Peer)}:service.{service.Name}";
 
     /// <summary>The last time a service lost its last instance.</summary>
     public static string ServiceExtinction(string peer) => Scoped("service_last_extinction", peer);

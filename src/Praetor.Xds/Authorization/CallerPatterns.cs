@@ -2,6 +2,7 @@ using Envoy.Config.Rbac.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Envoy.Type.Matcher.V3;
+using Praetor.Mesh.Names;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
@@ -82,7 +83,7 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     /// Matches connections from this cluster's mesh gateways. The <c>x-forwarded-client-cert</c> header can be trusted
     /// only on these connections.
     /// </summary>
-    public Principal MeshGateway() => Authenticated($"^spiffe://{_ownDomain}/gateway/mesh/dc/[^/]+$");
+    public Principal MeshGateway() => Authenticated($"^{MeshNaming.MeshGatewayIdPattern(_ownDomain)}$");
 
     /// <summary>
     /// Returns a principal for the trust domain of each other peer. It matches a certificate with any name in that
@@ -100,7 +101,7 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
             .Except([peers.Find(peer)?.TrustDomain ?? ""], StringComparer.Ordinal)
             .Select(static domain => new Principal
             {
-                Authenticated = new() { PrincipalName = new() { Prefix = $"spiffe://{domain}/" } },
+                Authenticated = new() { PrincipalName = new() { Prefix = MeshNaming.SpiffePrefix(domain) } },
             });
 
     /// <summary>Matches the source in the first element of the <c>x-forwarded-client-cert</c> header.</summary>
@@ -125,15 +126,12 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
         };
 
     private string BuildIdPattern(Intention intention) =>
-        $"spiffe://{BuildOriginPattern(intention)}/ns/default/dc/[^/]+/svc/{BuildServicePattern(intention.SourceName)}";
+        MeshNaming.ServiceIdPattern(BuildOriginPattern(intention), BuildServicePattern(intention.SourceName));
 
-    /// <summary>
-    /// Returns a pattern for the service name as it appears in certificates, where slashes and spaces are escaped.
-    /// </summary>
     private static string BuildServicePattern(string service) =>
         service == ServiceIntentions.Wildcard
-            ? "[^/]+"
-            : Matchers.Quoted(new ServiceSpiffeId("", "", service).ToString().Split('/')[^1]);
+            ? MeshNaming.AnySegment
+            : Matchers.Quoted(MeshNaming.SpiffeSegment(service));
 
     private static Principal Authenticated(string pattern) =>
         new() { Authenticated = new() { PrincipalName = new StringMatcher { SafeRegex = Matchers.Pattern(pattern) } } };

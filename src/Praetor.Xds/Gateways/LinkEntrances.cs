@@ -7,6 +7,7 @@ using Envoy.Extensions.TransportSockets.Tls.V3;
 using Envoy.Type.Matcher.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Names;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
@@ -112,7 +113,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
 
         foreach (var address in defaults?.Destination?.Addresses ?? [])
         {
-            var name = Destination.FormatClusterName(Service, address, context.AgentSettings.Datacenter, roots);
+            var name = MeshNaming.DestinationSni(Service, address, context.AgentSettings.Datacenter, roots.TrustDomain);
             var endpoint = new LbEndpoint
             {
                 Endpoint = new() { Address = Basics.CreateAddress(address, defaults?.Destination?.Port ?? 0) },
@@ -154,7 +155,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
     ) =>
         peers
             .All.Where(_ => cluster == ServerNames.ForService(Service, agentSettings, roots))
-            .Select(it => new PeerService(Service, it.Peer).ServerNameIn(roots))
+            .Select(it => MeshNaming.ExportSni(new ServiceKey(Service, it.Peer), roots.TrustDomain))
             .Prepend(cluster);
 
     /// <summary>Determines the protocol that a sidecar of the service would use.</summary>
@@ -179,7 +180,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
         var (mesh, peers, defaults) = rules;
         var (name, statPrefix) = (
             route.Route_.Cluster,
-            $"upstream.{Service}.default.default.{context.AgentSettings.Datacenter}"
+            $"upstream.{MeshNaming.ServiceStatistics(Service, context.AgentSettings.Datacenter)}"
         );
         if (!Protocols.IsHttp(protocol))
         {

@@ -2,6 +2,7 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Core.V3;
 using Envoy.Config.Listener.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Names;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Graph;
@@ -29,7 +30,7 @@ internal static class MeshGatewayProxy
         var keepalive = BuildKeepalive(new FreeSettings(proxy.Service.Proxy.Config, context));
         var others = (servers?.With(known) ?? known)
             .Where(it => it != context.AgentSettings.Datacenter)
-            .Select(it => (Datacenter: it, Cluster: $"{it}.internal.{domain}"))
+            .Select(it => (Datacenter: it, Cluster: MeshNaming.DatacenterSni(it, domain)))
             .ToList();
         foreach (var (datacenter, name) in others)
         {

@@ -1,6 +1,7 @@
 using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.SniCluster.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Names;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -13,7 +14,7 @@ internal static class ServerNames
 {
     /// <summary>Returns the SNI of a service in this datacenter.</summary>
     public static string ForService(string service, AgentSettings agentSettings, TrustRoots roots) =>
-        $"{service}.default.{agentSettings.Datacenter}.internal.{roots.TrustDomain}";
+        MeshNaming.ServiceSni(service, agentSettings.Datacenter, roots.TrustDomain);
 
     /// <summary>Returns the service's SNI with its default subset, followed by the SNI of each subset.</summary>
     public static IEnumerable<(string Name, ServiceSubset Subset)> ForService(

@@ -2,6 +2,8 @@ using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Names;
+using Praetor.Model.Catalog;
 using Praetor.Xds.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -25,9 +27,9 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
     public List<FilterChain> Add(TrustRoots roots) =>
         [
             .. (context.Read(new ExportsQuery()) ?? [])
-                .DistinctBy(it => NameCase.Lower(it.ServerNameIn(roots)))
-                .Where(static it => !it.Service.Contains('*', StringComparison.Ordinal))
-                .GroupBy(static it => it.Service, StringComparer.Ordinal)
+                .DistinctBy(it => NameCase.Lower(MeshNaming.ExportSni(it, roots.TrustDomain)))
+                .Where(static it => !it.Name.Contains('*', StringComparison.Ordinal))
+                .GroupBy(static it => it.Name, StringComparer.Ordinal)
                 .Select(it =>
                     context.Attempt(
                         $"the exported service {GoQuote.Quote(it.Key)} is left out",
@@ -37,7 +39,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
                 .OfType<FilterChain>(),
         ];
 
-    private FilterChain? BuildChain(string service, List<PeerService> exports, TrustRoots roots)
+    private FilterChain? BuildChain(string service, List<ServiceKey> exports, TrustRoots roots)
     {
         var query = new ChainQuery(service);
         var clusters = new UpstreamClusters(
@@ -62,7 +64,10 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
 
         var chain = new FilterChain
         {
-            FilterChainMatch = new FilterChainMatch { ServerNames = { exports.Select(it => it.ServerNameIn(roots)) } },
+            FilterChainMatch = new FilterChainMatch
+            {
+                ServerNames = { exports.Select(it => MeshNaming.ExportSni(it, roots.TrustDomain)) },
+            },
         };
         var statPrefix = $"mesh_gateway_local_peered.{backend.Chain.StatName()}";
         if (!Protocols.IsHttp(backend.Chain.Protocol))

@@ -1,7 +1,9 @@
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Core.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Names;
 using Praetor.Mesh.Spiffe;
+using Praetor.Model.Catalog;
 using Praetor.Xds.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -18,9 +20,9 @@ namespace Praetor.Xds.Peers;
 /// <param name="Terms">
 /// The peer's settings, without any names outside of its trust domain. The SNI is empty while there is no instance.
 /// </param>
-internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms Terms)
+internal sealed record Import(ServiceKey Service, PeerBundle Bundle, PeerTerms Terms)
 {
-    public string Cluster => Service.ClusterIn(Bundle.TrustDomain);
+    public string Cluster => MeshNaming.ImportCluster(Service, Bundle.TrustDomain);
 
     public TransportSocket BuildTls(ResourceSet resources, MeshIdentity caller) =>
         caller.Outgoing(resources, Terms.ServerName, Terms.Identities, Bundle with { Peer = Service.Peer });
@@ -50,9 +52,9 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
 /// <summary>
 /// Validates a peer's settings for a service. The node has no value without the peer's root certificates.
 /// </summary>
-internal sealed record ImportedService(PeerService Service) : Derived<Import>
+internal sealed record ImportedService(ServiceKey Service) : Derived<Import>
 {
-    public override string Subject => $"the service {Service.Subject}";
+    public override string Subject => $"the service {Service}";
 
     public override bool IsCommon => true;
 
@@ -89,9 +91,11 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
         // replace that service at our gateways.
         var isOwnName =
             TrustedPeers.IsHostName(said.ServerName)
-            && said.ServerName.EndsWith($".external.{bundle.TrustDomain}", StringComparison.Ordinal);
+            && said.ServerName.EndsWith(MeshNaming.ExternalSuffix(bundle.TrustDomain), StringComparison.Ordinal);
         var identities = said
-            .Identities.Where(it => it.StartsWith($"spiffe://{bundle.TrustDomain}/", StringComparison.Ordinal))
+            .Identities.Where(it =>
+                it.StartsWith(MeshNaming.SpiffePrefix(bundle.TrustDomain), StringComparison.Ordinal)
+            )
             .ToList();
         if (identities.Count < said.Identities.Count || (!isOwnName && said.ServerName.Length > 0))
         {

@@ -1,4 +1,5 @@
 using Envoy.Config.Cluster.V3;
+using Praetor.Model.Catalog;
 using Praetor.Xds.Gateways;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -13,10 +14,10 @@ namespace Praetor.Xds.Peers;
 /// <param name="Gateway">The mesh gateway.</param>
 /// <param name="Service">The imported service.</param>
 /// <param name="Keepalive">The gateway's setting for connections that leave the datacenter; null for none.</param>
-internal sealed record PassedImport(Gateway Gateway, PeerService Service, UpstreamConnectionOptions? Keepalive)
+internal sealed record PassedImport(Gateway Gateway, ServiceKey Service, UpstreamConnectionOptions? Keepalive)
     : DerivedResources
 {
-    public override string Subject => $"the service {Service.Subject}";
+    public override string Subject => $"the service {Service}";
 
     public override bool IsCommon => true;
 

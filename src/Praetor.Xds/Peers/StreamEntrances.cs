@@ -3,6 +3,7 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Endpoint.V3;
 using Envoy.Config.Listener.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Names;
 using Praetor.Model.Catalog;
 using Praetor.Xds.Gateways;
 using Praetor.Xds.Graph;
@@ -40,8 +41,12 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
             if (
                 peer.Key.Split('.') is not ["server", _, "peering", _, ..]
                 || !TrustedPeers.IsHostName(peer.Key)
-                || NameCase.Lower(peer.Key).Contains($".internal.{roots.TrustDomain}", StringComparison.Ordinal)
-                || NameCase.Lower(peer.Key).Contains($".external.{roots.TrustDomain}", StringComparison.Ordinal)
+                || NameCase
+                    .Lower(peer.Key)
+                    .Contains(MeshNaming.InternalSuffix(roots.TrustDomain), StringComparison.Ordinal)
+                || NameCase
+                    .Lower(peer.Key)
+                    .Contains(MeshNaming.ExternalSuffix(roots.TrustDomain), StringComparison.Ordinal)
                 || NameCase.Same(peer.Key, own)
             )
             {

@@ -108,26 +108,8 @@ internal sealed record CallerBundlesQuery(string Service, bool IsOfMeshGateway =
         );
 }
 
-/// <summary>A service with the peer from which it is imported, or to which it is exported.</summary>
-internal sealed record PeerService(string Service, string Peer)
-{
-    public string Subject => $"{GoQuote.Quote(Service)} of the peer {GoQuote.Quote(Peer)}";
-
-    /// <summary>Returns the name of the service's Envoy cluster in a downstream proxy.</summary>
-    public string ClusterIn(string trustDomain) => $"{Service}.default.{Peer}.external.{trustDomain}";
-
-    /// <summary>The SNI with which the peer connects to our service.</summary>
-    public string ServerNameIn(TrustRoots own) => $"{Service}.default.default.{Peer}.external.{own.TrustDomain}";
-
-    public static PeerService[] Sorted(IEnumerable<PeerService> all) =>
-        [
-            .. all.OrderBy(static it => it.Service, StringComparer.Ordinal)
-                .ThenBy(static it => it.Peer, StringComparer.Ordinal),
-        ];
-}
-
 /// <summary>The services that are imported for the mesh.</summary>
-internal sealed record ImportsQuery : PeerListQuery<PeerService>
+internal sealed record ImportsQuery : PeerListQuery<ServiceKey>
 {
     public override string Subject => "the imported services";
 
@@ -140,10 +122,7 @@ internal sealed record ImportsQuery : PeerListQuery<PeerService>
         context.CallAsync(
             TopologyMethods.PeeredUpstreams,
             new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
-            static reply =>
-                PeerService.Sorted(
-                    (reply.Services ?? []).Select(static it => new PeerService(it.ServiceName.Name, it.Peer))
-                ),
+            static reply => ServiceKey.Sort((reply.Services ?? []).Select(static it => it.Key)),
             cancellationToken
         );
 }
@@ -152,7 +131,7 @@ internal sealed record ImportsQuery : PeerListQuery<PeerService>
 /// Watches the services that are exported for the mesh, with one item for each peer. Stale reads are not allowed,
 /// because a partitioned server would keep a withdrawn export open.
 /// </summary>
-internal sealed record ExportsQuery : PeerListQuery<PeerService>
+internal sealed record ExportsQuery : PeerListQuery<ServiceKey>
 {
     public override string Subject => "the exported services";
 
@@ -164,9 +143,9 @@ internal sealed record ExportsQuery : PeerListQuery<PeerService>
             TopologyMethods.ExportedPeeredServices,
             new DCSpecificRequest { Datacenter = context.Datacenter },
             static reply =>
-                PeerService.Sorted(
+                ServiceKey.Sort(
                     reply.Services?.SelectMany(static peer =>
-                        (peer.Value ?? []).Select(it => new PeerService(it.Name, peer.Key))
+                        (peer.Value ?? []).Select(it => new ServiceKey(it.Name, peer.Key))
                     )
                         ?? []
                 ),
@@ -211,9 +190,9 @@ internal sealed record DialedServersQuery : PeerListQuery<DialedServer>
 }
 
 /// <summary>Watches the instances of an imported service, which are the peer's mesh gateways.</summary>
-internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQuery("")
+internal sealed record ImportedInstancesQuery(ServiceKey Import) : InstancesQuery("")
 {
-    public override string Subject => $"the instances of {Import.Subject}";
+    public override string Subject => $"the instances of {Import}";
 
     /// <summary>
     /// Keeps only the virtual IP that our servers have assigned. A peer must not claim other addresses in transparent
@@ -228,17 +207,17 @@ internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQue
             new ServiceSpecificRequest
             {
                 Datacenter = context.Datacenter,
-                ServiceName = Import.Service,
+                ServiceName = Import.Name,
                 PeerName = Import.Peer,
                 Connect = true,
                 AllowStale = true,
             },
             reply => new Instances(
-                Import.Service,
+                Import.Name,
                 "",
                 [
                     .. (reply.Nodes ?? []).Select(it =>
-                        Instance.Create(it, Import.Service, isRemote: true) with
+                        Instance.Create(it, Import.Name, isRemote: true) with
                         {
                             PlatformIP = "",
                             IsDialedDirectly = false,

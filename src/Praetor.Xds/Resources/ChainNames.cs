@@ -1,5 +1,7 @@
 using System.Globalization;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Names;
+using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
@@ -66,7 +68,8 @@ internal static class ChainNames
                 return target.Name;
             }
 
-            return new PeerService(target.Service, target.Peer).ClusterIn(
+            return MeshNaming.ImportCluster(
+                new ServiceKey(target.Service, target.Peer),
                 ImportedService.ReadBundle(context, target.Peer)?.TrustDomain ?? "unknown"
             );
         }
@@ -98,5 +101,5 @@ internal static class ChainNames
 
     /// <summary>The name in statistics: <c>db.default.default.dc1</c>.</summary>
     public static string StatName(this DiscoveryChain chain) =>
-        $"{chain.ServiceName}.{chain.Namespace}.{chain.Partition}.{chain.Datacenter}";
+        MeshNaming.ServiceStatistics(chain.ServiceName, chain.Datacenter, chain.Namespace, chain.Partition);
 }

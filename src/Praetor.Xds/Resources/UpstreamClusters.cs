@@ -3,6 +3,7 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Core.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Names;
 using Praetor.Model.Chains;
 using Praetor.Xds.Gateways;
 using Praetor.Xds.Graph;
@@ -95,7 +96,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     private void AddImport(RenderContext context, ResourceSet resources, Import import, MeshIdentity identity)
     {
-        resources.TrafficKey = Upstream.TrafficKey with { Target = import.Service.Service };
+        resources.TrafficKey = Upstream.TrafficKey with { Target = import.Service.Name };
         var cluster = UsersCluster(context, applies: true);
         if (cluster is null)
         {
@@ -129,7 +130,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     )
     {
         var datacenter = query.Datacenter.Length > 0 ? query.Datacenter : context.AgentSettings.Datacenter;
-        var name = FormatClusterName(query, datacenter, identity.Roots);
+        var name = MeshNaming.QuerySni(query.Name, datacenter, identity.Roots.TrustDomain);
         var cluster =
             UsersCluster(context, applies: true)
             ?? Clusters
@@ -141,10 +142,6 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         );
         resources.Add(new LoadAssignment(cluster.Name, query));
     }
-
-    /// <summary>The name of the cluster of a prepared query.</summary>
-    public static string FormatClusterName(PreparedInstancesQuery query, string datacenter, TrustRoots roots) =>
-        $"{query.Name}.default.{datacenter}.query.{roots.TrustDomain}";
 
     /// <summary>
     /// With a failover, the resolver becomes an aggregate cluster, and each target gets a member cluster with the

@@ -1,5 +1,6 @@
 using Envoy.Config.Listener.V3;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Names;
 using Praetor.Model.Chains;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
@@ -34,16 +35,16 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
                 context,
                 ("upstream", Upstream.Name),
                 Upstream.Protocol,
-                UpstreamClusters.FormatClusterName(
-                    query,
+                MeshNaming.QuerySni(
+                    query.Name,
                     query.Datacenter.Length > 0 ? query.Datacenter : context.AgentSettings.Datacenter,
-                    roots
+                    roots.TrustDomain
                 )
             ),
             _ when Upstream.Import is { } service && context.Read(new ImportedService(service)) is { } import =>
                 ToCluster(
                     context,
-                    ("upstream_peered", $"{service.Service}.default.{service.Peer}"),
+                    ("upstream_peered", MeshNaming.ImportStatistics(service)),
                     Upstream.ProtocolOr(import.Terms.Protocol),
                     import.Cluster
                 ),

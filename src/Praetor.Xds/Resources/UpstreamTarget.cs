@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
@@ -22,7 +23,7 @@ internal sealed record UpstreamTarget(string Name)
     public PreparedInstancesQuery? Query { get; init; }
 
     /// <summary>The imported service. Null unless the upstream is a peer's service.</summary>
-    public PeerService? Import { get; init; }
+    public ServiceKey? Import { get; init; }
 
     /// <summary>
     /// The mesh gateway mode for a peer's service. Other services have the mode in their chain query.
@@ -97,7 +98,7 @@ internal sealed record UpstreamTarget(string Name)
                         ConnectTimeout = timeout,
                         GatewayMode = mode,
                     },
-            Import = isImport ? new PeerService(upstream.DestinationName, upstream.DestinationPeer) : null,
+            Import = isImport ? new ServiceKey(upstream.DestinationName, upstream.DestinationPeer) : null,
             GatewayMode = isImport ? mode : "",
             Query = isQuery ? new PreparedInstancesQuery(upstream.DestinationName, datacenter) : null,
             Protocol = protocol,

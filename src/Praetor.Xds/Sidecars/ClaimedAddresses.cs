@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Names;
 using Praetor.Model.Chains;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -106,7 +107,7 @@ internal sealed record DirectTargets(ChainQuery Chain, string Caller, Certificat
         }
 
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(target.Service) };
-        var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
+        var sni = MeshNaming.ServiceSni(target.Service, target.Datacenter, identity.Roots.TrustDomain);
         var tls = identity.Outgoing(resources, sni, identity.GetId(target.Service, target.Datacenter));
         resources.Add(Clusters.ForOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
         return resources;

@@ -2,6 +2,7 @@ using System.Globalization;
 using Envoy.Config.Route.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Names;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Queries;
@@ -36,12 +37,6 @@ internal sealed record Destination(
 {
     public override string Subject => $"the destination {GoQuote.Quote(Service)}";
 
-    /// <summary>
-    /// Returns the cluster name for one address. The terminating gateway matches the same name as the SNI.
-    /// </summary>
-    public static string FormatClusterName(string service, string address, string datacenter, TrustRoots roots) =>
-        $"destination.{address.Replace('.', '-').Replace(':', '-')}.{service}.default.{datacenter}.internal.{roots.TrustDomain}";
-
     /// <summary>Returns the virtual host for one address of an HTTP destination.</summary>
     public static VirtualHost CreateHost(string address, int port, string cluster)
     {
@@ -73,7 +68,12 @@ internal sealed record Destination(
         );
         foreach (var address in (destination.Addresses ?? []).Distinct(StringComparer.Ordinal))
         {
-            var name = FormatClusterName(Service, address, context.AgentSettings.Datacenter, identity.Roots);
+            var name = MeshNaming.DestinationSni(
+                Service,
+                address,
+                context.AgentSettings.Datacenter,
+                identity.Roots.TrustDomain
+            );
             if (resources[ResourceType.Cluster].ContainsKey(name))
             {
                 // The terminating gateway would send the traffic for this address to the earlier address.

@@ -5,6 +5,8 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Names;
+using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Graph;
@@ -149,7 +151,7 @@ internal sealed class OutboundListener(
     {
         var configured = (_config.Upstreams ?? [])
             .Where(static it => it.DestinationType is "" or "service")
-            .ToLookup(static it => new PeerService(it.DestinationName, it.DestinationPeer));
+            .ToLookup(static it => new ServiceKey(it.DestinationName, it.DestinationPeer));
         foreach (var import in context.Read(new ImportsQuery()) ?? [])
         {
             if (configured[import].Any(static it => !it.CentrallyConfigured))
@@ -157,9 +159,11 @@ internal sealed class OutboundListener(
                 continue;
             }
 
-            var upstream = configured[import].Concat(configured[new("*", "")]).FirstOrDefault(Upstream.Empty) with
+            var upstream = configured[import]
+                .Concat(configured[ServiceKey.Local("*")])
+                .FirstOrDefault(Upstream.Empty) with
             {
-                DestinationName = import.Service,
+                DestinationName = import.Name,
                 DestinationPeer = import.Peer,
             };
 
@@ -230,7 +234,7 @@ internal sealed class OutboundListener(
         {
             if (Claim(direct) is { Count: > 0 } addresses)
             {
-                var statPrefix = $"upstream.{service}.default.default.{context.AgentSettings.Datacenter}";
+                var statPrefix = $"upstream.{MeshNaming.ServiceStatistics(service, context.AgentSettings.Datacenter)}";
                 resources.Add(cluster);
                 AddChain(
                     CreateMatch(addresses),

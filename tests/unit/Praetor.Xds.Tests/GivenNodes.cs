@@ -50,7 +50,7 @@ internal sealed class GivenNodes(ConfigEntry[] entries)
         ?? query switch
         {
             PeerBundleQuery or CallerBundlesQuery => Array.Empty<PeerBundle>(),
-            ImportsQuery or ExportsQuery => Array.Empty<PeerService>(),
+            ImportsQuery or ExportsQuery => Array.Empty<ServiceKey>(),
             DialedServersQuery => Array.Empty<DialedServer>(),
             MeshGatewayLeafQuery => new IssuedCert { CertPEM = "gateway", PrivateKeyPEM = "key" },
             RootsQuery => new TrustRoots("td.consul", "roots"),

@@ -207,7 +207,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         var (clock, budget) = (new TimerClock(), new ByteBudget(budgetBytes));
         var server = new ServerAddress("a", "dc1", "a:8300", UsesTls: false);
         using var view = new ServiceView(
-            new ViewKey("", "web", false, Token: "", Peer: ""),
+            new ViewKey("", ServiceKey.Local("web"), false, Token: ""),
             () => [server],
             _servers,
             budget,

@@ -108,7 +108,7 @@ public sealed class RandomMeshTests
             }
 
             var queried = new SortedSet<string>(
-                store.View().CheckConnectServiceNodes(null, "a", peer: "").Value.Select(GetId),
+                store.View().CheckConnectServiceNodes(null, ServiceKey.Local("a")).Value.Select(GetId),
                 StringComparer.Ordinal
             );
             Assert.Equal((seed, step, string.Join(' ', queried)), (seed, step, string.Join(' ', followed)));

@@ -36,7 +36,7 @@ public sealed class ImportPlanTests
         };
 
         var entry = Assert.Single(
-            new ImportPlan(_store.View(), "web", "b", ImportRules.Rewritten("b", [tagged])).Entries
+            new ImportPlan(_store.View(), new ServiceKey("web", "b"), ImportRules.Rewritten("b", [tagged])).Entries
         );
 
         Assert.InRange(WireRecords.GetLength((RegisterRequest)entry), 10_000, 12_000);
@@ -251,7 +251,7 @@ public sealed class ImportPlanTests
     /// <returns>How many entries it took.</returns>
     private int Import(string name, params CheckServiceNode[] instances)
     {
-        var plan = new ImportPlan(_store.View(), name, "b", ImportRules.Rewritten("b", instances));
+        var plan = new ImportPlan(_store.View(), new ServiceKey(name, "b"), ImportRules.Rewritten("b", instances));
         Apply(_store, plan);
         return plan.Entries.Count;
     }

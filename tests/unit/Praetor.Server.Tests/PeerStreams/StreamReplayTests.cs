@@ -164,8 +164,11 @@ public sealed class StreamReplayTests
                 )
                 {
                     var (store, wanted) = (new StateStore(), ImportRules.Rewritten("b", it.Instances));
-                    ImportPlanTests.Apply(store, new ImportPlan(store.View(), response.Id, "b", wanted));
-                    Assert.Empty(new ImportPlan(store.View(), response.Id, "b", wanted).Entries);
+                    ImportPlanTests.Apply(
+                        store,
+                        new ImportPlan(store.View(), new ServiceKey(response.Id, "b"), wanted)
+                    );
+                    Assert.Empty(new ImportPlan(store.View(), new ServiceKey(response.Id, "b"), wanted).Entries);
                 }
             },
             bytesAllowed: 256 * 1024

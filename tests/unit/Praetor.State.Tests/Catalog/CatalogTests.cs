@@ -16,7 +16,7 @@ public sealed class CatalogTests
         _state.Register("n", "web", check: "c");
         using var watch = new WatchSet();
         var now = _state.Now;
-        now.CheckServiceNodes(watch, "web", peer: "");
+        now.CheckServiceNodes(watch, ServiceKey.Local("web"));
         now.Nodes(watch, peer: "");
         now.Services(watch, peer: "");
         now.NodeChecks(watch, "n", peer: "");
@@ -25,7 +25,7 @@ public sealed class CatalogTests
         Assert.False(watch.Changed.IsCompleted);
         Assert.Equal(
             (1UL, 1UL),
-            (_state.Now.Nodes(null, peer: "").Index, _state.Now.CheckServiceNodes(null, "web", peer: "").Index)
+            (_state.Now.Nodes(null, peer: "").Index, _state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Index)
         );
     }
 
@@ -56,7 +56,7 @@ public sealed class CatalogTests
         _state.Register("n", "db", check: "db-check");
         _state.Register("m", "db");
         using var watch = new WatchSet();
-        Assert.Equal(1UL, _state.Now.CheckServiceNodes(watch, "WEB", peer: "").Index);
+        Assert.Equal(1UL, _state.Now.CheckServiceNodes(watch, ServiceKey.Local("WEB")).Index);
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", "db", check: "db-check", status: HealthStatus.Critical);
         _state.Register("m", check: "node-check");
@@ -65,7 +65,7 @@ public sealed class CatalogTests
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", check: "node-check", status: HealthStatus.Warning);
         Assert.True(watch.Changed.IsCompletedSuccessfully);
-        var (index, instances) = _state.Now.CheckServiceNodes(null, "web", peer: "");
+        var (index, instances) = _state.Now.CheckServiceNodes(null, ServiceKey.Local("web"));
         Assert.Equal(_state.Index, index);
         Assert.Equal(["node-check", "web-check"], Assert.Single(instances).Checks!.Select(check => check.CheckID));
     }
@@ -75,13 +75,13 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", check: "c");
         _state.Register("m", "web", check: "c");
-        var before = (InstanceList)_state.Now.CheckServiceNodes(null, "web", peer: "").Value;
+        var before = (InstanceList)_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value;
         _state.Register("n", "db");
-        Assert.Same(before, _state.Now.CheckServiceNodes(null, "WEB", peer: "").Value);
+        Assert.Same(before, _state.Now.CheckServiceNodes(null, ServiceKey.Local("WEB")).Value);
         Assert.Same(before, before.Passing);
 
         _state.Register("n", "web", check: "c", status: HealthStatus.Warning);
-        var after = (InstanceList)_state.Now.CheckServiceNodes(null, "web", peer: "").Value;
+        var after = (InstanceList)_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value;
         Assert.Equal(2, after.Count);
         Assert.Equal(["m"], after.Passing.Select(static instance => instance.Node?.Name));
         Assert.Same(after.Passing, after.Passing);
@@ -90,7 +90,7 @@ public sealed class CatalogTests
 
         _state.Apply(transaction => transaction.DeleteNode("m", peer: ""));
         _state.Apply(transaction => transaction.DeleteNode("n", peer: ""));
-        Assert.Empty(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
+        Assert.Empty(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value);
     }
 
     [Fact]
@@ -139,11 +139,11 @@ public sealed class CatalogTests
     public void An_instance_is_the_same_object_until_one_of_its_parts_changes()
     {
         _state.Register("n", "web", check: "c");
-        var before = Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
+        var before = Assert.Single(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value);
         _state.Register("n", "db");
-        Assert.Same(before, Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value));
+        Assert.Same(before, Assert.Single(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value));
         _state.Register("n", "web", check: "c", status: HealthStatus.Warning);
-        Assert.NotSame(before, Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value));
+        Assert.NotSame(before, Assert.Single(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value));
     }
 
     [Fact]
@@ -151,18 +151,18 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", check: "c");
         _state.Register("n", "web", check: "c", status: HealthStatus.Warning);
-        Assert.Equal(1UL, _state.Now.ServiceNodes(null, "none", peer: "").Index);
-        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, "none", peer: "").Index);
+        Assert.Equal(1UL, _state.Now.ServiceNodes(null, ServiceKey.Local("none")).Index);
+        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, ServiceKey.Local("none")).Index);
         using var watch = new WatchSet();
-        _state.Now.CheckServiceNodes(watch, "none", peer: "");
+        _state.Now.CheckServiceNodes(watch, ServiceKey.Local("none"));
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", "db");
         Assert.False(watch.Changed.IsCompleted);
         _state.Apply(transaction => transaction.DeleteService("n", "web", peer: ""));
         Assert.True(watch.Changed.IsCompletedSuccessfully);
         _state.Register("n", "db", id: "db2");
-        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, "none", peer: "").Index);
-        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, "web", peer: "").Index);
+        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, ServiceKey.Local("none")).Index);
+        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Index);
     }
 
     [Fact]
@@ -170,9 +170,12 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", id: "1", check: "c");
         _state.Register("n", "api", id: "1");
-        Assert.Empty(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
-        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, "web", peer: "").Index);
-        Assert.Equal("c", Assert.Single(_state.Now.CheckServiceNodes(null, "api", peer: "").Value[0].Checks!).CheckID);
+        Assert.Empty(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value);
+        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Index);
+        Assert.Equal(
+            "c",
+            Assert.Single(_state.Now.CheckServiceNodes(null, ServiceKey.Local("api")).Value[0].Checks!).CheckID
+        );
         Assert.Equal(["api"], _state.Now.Services(null, peer: "").Value.Keys);
     }
 
@@ -183,7 +186,7 @@ public sealed class CatalogTests
         _state.Register("n", "web");
         Assert.Equal("Missing service registration", Check("n", "ghost").Rejection);
         Assert.True(Check("n", "WEB").IsDone);
-        var check = Assert.Single(_state.Now.ServiceChecks(null, "web", peer: "").Value);
+        var check = Assert.Single(_state.Now.ServiceChecks(null, ServiceKey.Local("web")).Value);
         Assert.Equal(("web", HealthStatus.Critical), (check.ServiceName, check.Status));
     }
 
@@ -206,7 +209,7 @@ public sealed class CatalogTests
         _state.Register("m", "web", check: "c", status: HealthStatus.Critical);
         var now = _state.Now;
         Assert.Equal(["a", "b"], now.NodeChecks(null, "N", peer: "").Value.Select(check => check.CheckID));
-        Assert.Equal(["c", "a"], now.ServiceChecks(null, "web", peer: "").Value.Select(check => check.CheckID));
+        Assert.Equal(["c", "a"], now.ServiceChecks(null, ServiceKey.Local("web")).Value.Select(check => check.CheckID));
         Assert.Equal(
             ["c", "b"],
             now.ChecksInState(null, HealthStatus.Critical, peer: "").Value.Select(check => check.CheckID)
@@ -248,7 +251,7 @@ public sealed class CatalogTests
         Assert.Equal(1UL, _state.Now.NodeChecks(null, "n", peer: "").Index);
         _state.Apply(transaction => transaction.DeleteService("n", "none", peer: ""));
         Assert.Equal(3UL, _state.Now.NodeChecks(null, "n", peer: "").Index);
-        Assert.Equal(1UL, _state.Now.ServiceNodes(null, "web", peer: "").Index);
+        Assert.Equal(1UL, _state.Now.ServiceNodes(null, ServiceKey.Local("web")).Index);
     }
 
     [Fact]
@@ -261,14 +264,14 @@ public sealed class CatalogTests
         _state.Register("m", "web", id: "2", check: "b");
         _state.Register("m", "db", check: "c");
         using var watch = new WatchSet();
-        var (index, checks) = _state.Now.ServiceChecks(watch, "web", peer: "", linux);
+        var (index, checks) = _state.Now.ServiceChecks(watch, ServiceKey.Local("web"), linux);
         Assert.Equal((4UL, "a"), (index, Assert.Single(checks).CheckID));
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("o", "db");
         Assert.False(watch.Changed.IsCompleted);
         Tagged("m", "2", [], linux);
         Assert.True(watch.Changed.IsCompletedSuccessfully);
-        Assert.Equal(2, _state.Now.ServiceChecks(null, "web", peer: "", linux).Value.Count);
+        Assert.Equal(2, _state.Now.ServiceChecks(null, ServiceKey.Local("web"), linux).Value.Count);
         Assert.Equal(7UL, _state.Now.ChecksInState(null, HealthStatus.Any, peer: "", linux).Index);
         Assert.Equal(5UL, _state.Now.ChecksInState(null, HealthStatus.Any, peer: "").Index);
     }
@@ -311,7 +314,7 @@ public sealed class CatalogTests
         );
         Assert.Equal(
             ["m", "n"],
-            _state.Now.ServiceNodes(null, "web", peer: "").Value.Select(instance => instance.Node)
+            _state.Now.ServiceNodes(null, ServiceKey.Local("web")).Value.Select(instance => instance.Node)
         );
     }
 
@@ -320,7 +323,7 @@ public sealed class CatalogTests
     {
         using var watch = new WatchSet();
         _state.Register("n", "web");
-        _state.Now.CheckConnectServiceNodes(watch, "web", peer: "");
+        _state.Now.CheckConnectServiceNodes(watch, ServiceKey.Local("web"));
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("m", "web");
         Assert.False(watch.Changed.IsCompleted);
@@ -337,7 +340,7 @@ public sealed class CatalogTests
             )
         );
         Assert.True(watch.Changed.IsCompletedSuccessfully);
-        var (index, instances) = _state.Now.CheckConnectServiceNodes(null, "web", peer: "");
+        var (index, instances) = _state.Now.CheckConnectServiceNodes(null, ServiceKey.Local("web"));
         Assert.Equal((_state.Index, "p"), (index, Assert.Single(instances).Service!.ID));
     }
 

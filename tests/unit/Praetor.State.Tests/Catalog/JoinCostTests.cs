@@ -50,7 +50,7 @@ public sealed class JoinCostTests
         var bytes = AllocatedBy(() => _state.Apply(transaction => Assert.Null(transaction.Txn(operations).Errors)));
 
         Assert.InRange(bytes, 0, BytesMax);
-        var instance = Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
+        var instance = Assert.Single(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value);
         Assert.Equal(
             (Operations - 1, Checks, $"{Operations - 2}"),
             (instance.Service?.Port, instance.Checks?.Count, instance.Checks?[0].Output)
@@ -76,7 +76,7 @@ public sealed class JoinCostTests
         });
 
         Assert.InRange(bytes, 0, BytesMax);
-        var checks = _state.Now.CheckServiceNodes(null, "web", peer: "").Value[0].Checks!;
+        var checks = _state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value[0].Checks!;
         Assert.Equal((Checks, "c1", "own0"), (checks.Count, checks[0].CheckID, checks[^1].CheckID));
         Assert.Equal(Enumerable.Range(0, Checks).Select(at => checks[at]), checks);
     }
@@ -89,7 +89,7 @@ public sealed class JoinCostTests
         _state.Apply(static transaction => transaction.DeleteNode("N", peer: ""));
         Register("web", []);
 
-        Assert.Empty(Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value).Checks!);
+        Assert.Empty(Assert.Single(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value).Checks!);
     }
 
     /// <summary>Bug: each check built the names of its service's indexes again.</summary>

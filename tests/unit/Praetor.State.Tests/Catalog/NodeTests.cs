@@ -102,7 +102,10 @@ public sealed class NodeTests
             var before = GC.GetAllocatedBytesForCurrentThread();
             _state.Apply(transaction => transaction.EnsureRegistration(request));
             var written = GC.GetAllocatedBytesForCurrentThread();
-            Assert.Equal(count, Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value).Checks?.Count);
+            Assert.Equal(
+                count,
+                Assert.Single(_state.Now.CheckServiceNodes(null, ServiceKey.Local("web")).Value).Checks?.Count
+            );
             _state.Apply(transaction => transaction.DeleteNode("n", peer: ""));
             return (written - before, GC.GetAllocatedBytesForCurrentThread() - written);
         }

@@ -160,7 +160,7 @@ internal sealed record Query(
         new(
             $"health of {service}",
             (snapshot, watch) =>
-                Reply(snapshot.CheckServiceNodes(watch, service, peer: ""), found => Join(found, Text)),
+                Reply(snapshot.CheckServiceNodes(watch, ServiceKey.Local(service)), found => Join(found, Text)),
             naive =>
             {
                 var instances = naive.Instances(service);
@@ -184,7 +184,7 @@ internal sealed record Query(
     private static Query ServiceChecks(string service) =>
         new(
             $"checks of service {service}",
-            (snapshot, watch) => Reply(snapshot.ServiceChecks(watch, service, peer: ""), Checks),
+            (snapshot, watch) => Reply(snapshot.ServiceChecks(watch, ServiceKey.Local(service)), Checks),
             naive =>
                 (
                     naive.GetIndex("checks"),

@@ -148,12 +148,12 @@ public sealed class SnapshotTests
     public void Restored_state_has_the_query_indexes_of_the_snapshot()
     {
         var snapshot = Restore(Consul).View();
-        var redis = snapshot.CheckServiceNodes(null, "redis", peer: "");
+        var redis = snapshot.CheckServiceNodes(null, ServiceKey.Local("redis"));
         Assert.Equal(279UL, redis.Index);
         Assert.Equal("redis1", Assert.Single(redis.Value).Service!.ID);
         Assert.Equal("Redis health", Assert.Single(redis.Value[0].Checks!).Name);
         Assert.Equal(277UL, snapshot.NodeServicesByNameOrId(null, "n1", peer: "").Index);
-        Assert.Equal(2, snapshot.CheckServiceNodes(null, "api", peer: "").Value.Count);
+        Assert.Equal(2, snapshot.CheckServiceNodes(null, ServiceKey.Local("api")).Value.Count);
         Assert.Equal("en", Assert.Single(snapshot.Nodes(null, peer: "east").Value).Name);
         Assert.DoesNotContain(snapshot.Nodes(null, peer: "").Value, node => node.PeerName == "east");
         Assert.Equal(431UL, snapshot.KvGet(null, "nothing").Index);
@@ -251,8 +251,8 @@ public sealed class SnapshotTests
         var restored = Restore(WithoutPeers(state.Store)).View();
         Assert.Equal(3UL, restored.Nodes(null, peer: "").Index);
         Assert.Equal(3UL, restored.Services(null, peer: "").Index);
-        Assert.Equal(1UL, restored.CheckServiceNodes(null, "web", peer: "").Index);
-        Assert.Equal(3UL, restored.CheckServiceNodes(null, "db", peer: "").Index);
+        Assert.Equal(1UL, restored.CheckServiceNodes(null, ServiceKey.Local("web")).Index);
+        Assert.Equal(3UL, restored.CheckServiceNodes(null, ServiceKey.Local("db")).Index);
         Assert.Equal(1UL, restored.NodeServicesByNameOrId(null, "n", peer: "").Index);
         Assert.Equal(3UL, restored.NodeChecks(null, "n", peer: "").Index);
     }

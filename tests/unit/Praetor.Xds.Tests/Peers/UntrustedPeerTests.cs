@@ -59,7 +59,7 @@ public sealed class UntrustedPeerTests
             it =>
                 it switch
                 {
-                    ExportsQuery => (PeerService[])[new("a", "east"), new("b", "east"), new("b", "west")],
+                    ExportsQuery => (ServiceKey[])[new("a", "east"), new("b", "east"), new("b", "west")],
                     CallerBundlesQuery => (PeerBundle[])[East, West],
                     _ => null,
                 },
@@ -91,7 +91,7 @@ public sealed class UntrustedPeerTests
         var changes =
             $"'RequestHeaders':{{'Set':{{'{header}':'1','x-set':'1'}},'Add':{{'{header}':'1'}},'Remove':['{header}','x-gone']}}";
         var gateway = MeshGateway(
-            it => it is ExportsQuery ? (PeerService[])[new("a", "east")] : null,
+            it => it is ExportsQuery ? (ServiceKey[])[new("a", "east")] : null,
             RenderedGateway.AllHttp,
             RenderedGateway.Entry<ServiceRouter>(
                 ConfigEntryKinds.ServiceRouter,
@@ -129,7 +129,7 @@ public sealed class UntrustedPeerTests
         );
         var keys = new GivenNodes([defaults])
         {
-            Peers = it => it is ExportsQuery ? (PeerService[])[new("a", "east")] : null,
+            Peers = it => it is ExportsQuery ? (ServiceKey[])[new("a", "east")] : null,
         };
         var service = RenderedSidecar.Json<NodeService>(
             $$"""{'Kind':'mesh-gateway','ID':'gw','Service':'gw','Port':8443,'Proxy':{'Config':{'protocol':'{{own}}'} } }"""
@@ -153,7 +153,7 @@ public sealed class UntrustedPeerTests
         );
         var keys = new GivenNodes([http])
         {
-            Peers = it => it is ExportsQuery ? (PeerService[])[new("a", "east"), new("b", "east")] : null,
+            Peers = it => it is ExportsQuery ? (ServiceKey[])[new("a", "east"), new("b", "east")] : null,
             Denies = it => it is MeshGatewayLeafQuery,
         };
         var gateway = new RenderedGateway(ServiceKinds.MeshGateway, keys);
@@ -241,7 +241,7 @@ public sealed class UntrustedPeerTests
         query =>
             query switch
             {
-                ImportsQuery => (PeerService[])[new("db", "east")],
+                ImportsQuery => (ServiceKey[])[new("db", "east")],
                 PeerBundleQuery => (PeerBundle[])[East],
                 ImportedInstancesQuery => new Instances("db", "", [new() { Host = host, Port = 443 }])
                 {
