@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Text;
 using Praetor.Gossip.Pool;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
@@ -168,7 +169,7 @@ internal sealed class ProxyReportHandlers(
         var programs =
             from report in _reports.All()
             from proxy in report.Items
-            where proxy.Service == request.Service && proxy.Build.Length > 0
+            where NameCase.Same(proxy.Service, request.Service) && proxy.Build.Length > 0
             where permissions.CanReadProxy(proxy, report.Agent)
             select proxy.Build.Split(' ')[0];
         return _traffic.History.Read(request, permissions, TimeSpan.FromSeconds(ReportDelaySeconds + postponed)) with

@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 
@@ -31,7 +32,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
 
     // Guards the fields below, and the series.
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, Dictionary<SeriesKey, TrafficSeries>> _byDestination = [];
+    private readonly Dictionary<string, Dictionary<SeriesKey, TrafficSeries>> _byDestination = new(NameCase.Comparer);
     private readonly Dictionary<string, int> _seriesOfService = [];
     private long _seriesBytes;
     private long _cellBytes;
@@ -86,12 +87,12 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
     {
         var now = Now;
         var (window, isTruncated, all) = Select(request.Service, now, delay);
-        all.RemoveAll(it => !permissions.CanReadTraffic((it.Key.Source, request.Service)));
+        all.RemoveAll(it => !permissions.CanReadTraffic((it.Key.Source, it.Key.Destination)));
         var sources =
             from series in all
-            where request.Source.Length == 0 || series.Key.Source == request.Source
+            where request.Source.Length == 0 || NameCase.Same(series.Key.Source, request.Source)
             where request.Subset.Length == 0 || series.Key.Subset == request.Subset
-            group series by series.Key.Source into source
+            group series by NameCase.Lower(series.Key.Source) into source
             select source.ToList();
         var samples = new TrafficSamples(window);
         foreach (var source in sources)
@@ -155,29 +156,34 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
     private TrafficSeries? FindOrAddSeriesLocked(CounterGrowth growth, double now)
     {
         var destination = growth.Ends.Destination;
-        var key = new SeriesKey(growth.Ends.Source, growth.Counts.Later.Subset, growth.Counts.Later.IsInbound);
+        var key = new SeriesKey(
+            growth.Ends.Source,
+            destination,
+            growth.Counts.Later.Subset,
+            growth.Counts.Later.IsInbound
+        );
         if (_byDestination.GetValueOrDefault(destination)?.GetValueOrDefault(key) is { } series)
         {
             return series;
         }
 
-        var reporter = GetReporter(destination, key);
+        var reporter = GetReporter(key);
         var ofReporter = _seriesOfService.GetValueOrDefault(reporter);
-        if (ofReporter >= SeriesOfServiceMax || _seriesBytes + Measure(destination, key) > _bytesMax / 2)
+        if (ofReporter >= SeriesOfServiceMax || _seriesBytes + Measure(key) > _bytesMax / 2)
         {
             return null;
         }
 
         _seriesOfService[reporter] = ofReporter + 1;
-        _seriesBytes += Measure(destination, key);
+        _seriesBytes += Measure(key);
         _byDestination.TryAdd(destination, []);
         return _byDestination[destination][key] = new TrafficSeries { Reported = (now, now) };
     }
 
-    private static string GetReporter(string destination, SeriesKey key) => key.IsInbound ? destination : key.Source;
+    private static string GetReporter(SeriesKey key) => key.IsInbound ? key.Destination : key.Source;
 
-    private static long Measure(string destination, SeriesKey key) =>
-        SeriesBytes + (2L * (destination.Length + key.Source.Length + key.Subset.Length));
+    private static long Measure(SeriesKey key) =>
+        SeriesBytes + (2L * (key.Destination.Length + key.Source.Length + key.Subset.Length));
 
     /// <summary>Divides the new calls among the steps in which they happened.</summary>
     private void SpreadLocked(TrafficSeries series, CounterGrowth growth, double now)
@@ -235,7 +241,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
             step - TrafficWindow.SingleSteps - TrafficWindow.StepsPerMinute
         );
         mergeUntil = Math.Max(_mergedUntilStep, mergeUntil);
-        foreach (var (destination, ofDestination) in _byDestination)
+        foreach (var ofDestination in _byDestination.Values)
         {
             foreach (var (key, series) in ofDestination)
             {
@@ -245,7 +251,7 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
                 _cellBytes += series.Bytes;
                 if (TrafficWindow.ToStep(series.Reported.To) < _firstStep)
                 {
-                    RemoveLocked(destination, key);
+                    RemoveLocked(key);
                 }
             }
         }
@@ -254,17 +260,17 @@ internal sealed class TrafficHistory(long memoryBytes, TimeProvider time)
     }
 
     /// <summary>Removes a series without cells. A dictionary allows that while it is enumerated.</summary>
-    private void RemoveLocked(string destination, SeriesKey key)
+    private void RemoveLocked(SeriesKey key)
     {
-        _seriesBytes -= Measure(destination, key);
-        var ofDestination = _byDestination[destination];
+        _seriesBytes -= Measure(key);
+        var ofDestination = _byDestination[key.Destination];
         ofDestination.Remove(key);
         if (ofDestination.Count == 0)
         {
-            _byDestination.Remove(destination);
+            _byDestination.Remove(key.Destination);
         }
 
-        var reporter = GetReporter(destination, key);
+        var reporter = GetReporter(key);
         if (--_seriesOfService[reporter] == 0)
         {
             _seriesOfService.Remove(reporter);

@@ -5,9 +5,10 @@ namespace Praetor.Server.Mesh.History;
 
 /// <summary>Identifies the calls between two services that the proxies of one of them have counted.</summary>
 /// <param name="Source">The downstream service.</param>
+/// <param name="Destination">The upstream service, as the reporting proxy spells it. ACL rules apply to this spelling.</param>
 /// <param name="Subset">The destination's subset, which only the source's proxies know.</param>
 /// <param name="IsInbound">Whether the destination's proxies have counted the calls.</param>
-internal readonly record struct SeriesKey(string Source, string Subset, bool IsInbound);
+internal readonly record struct SeriesKey(string Source, string Destination, string Subset, bool IsInbound);
 
 /// <summary>
 /// Stores numbers of calls by time step and column. Most columns of a step are zero, so only the others take memory.

@@ -245,6 +245,28 @@ public sealed class TrafficHistoryTests
         Assert.Equal([10, 10], Read().Samples?.Select(static it => it.Rate));
     }
 
+    /// <summary>Bug: another spelling of a service had a topology, but no chart.</summary>
+    [Theory]
+    [InlineData("api", true)]
+    [InlineData("API", false)]
+    public void Any_spelling_finds_the_traffic_if_the_token_may_read_the_reported_spelling(string granted, bool isFound)
+    {
+        Run(120, () => _web.Count(ToApi, 5, 50));
+        var rules = $$"""
+            service_prefix "" { policy = "deny" }
+            service "web" { policy = "read" }
+            service "{{granted}}" { policy = "read" }
+            """;
+
+        var traffic = _totals.History.Read(
+            new() { Service = "API", Source = "Web" },
+            TrafficSumsTests.CreatePermissions(rules),
+            TimeSpan.FromSeconds(8)
+        );
+
+        Assert.Equal(isFound, traffic.Samples is [.., { Rate: 10 }]);
+    }
+
     private static long GetStart(TrafficSample sample) => sample.Time - sample.Seconds;
 
     /// <summary>Lets the proxies count every 5 seconds, and their agents report at another interval.</summary>
