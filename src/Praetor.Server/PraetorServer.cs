@@ -334,7 +334,7 @@ public sealed record ServerSeams
     /// Returns the field of a config entry that cannot be rendered for proxies, with the cause, or null. The executable
     /// supplies the xDS renderer, which a server does not reference. Thread-safe.
     /// </summary>
-    public Func<ConfigEntry, string?> ValidateRendering { get; init; } = static _ => null;
+    public required Func<ConfigEntry, string?> ValidateRendering { get; init; }
 
     /// <summary>Probes external services; null for a server that runs no checks.</summary>
     public IExternalProber? Prober { get; init; }

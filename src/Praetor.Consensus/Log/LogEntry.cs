@@ -36,7 +36,10 @@ public sealed record LogEntry : IWireRecord<LogEntry>, IContentRecord<LogEntry>
     /// <summary>Metadata, such as Consul's chunking information. Usually empty.</summary>
     public ReadOnlyMemory<byte> Extensions { get; init; }
 
-    /// <summary>When the leader appended it, by its wall clock; for people and metrics, never for decisions.</summary>
+    /// <summary>
+    /// When the leader appended it, by its wall clock. Raft and the replicated state never depend on it. A server uses
+    /// it for its lock delays, its journal and the expiry of the change stream.
+    /// </summary>
     public GoTime AppendedAt { get; init; }
 
     /// <inheritdoc/>

@@ -52,6 +52,8 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
 
     public MemoryPressure Pressure { get; } = new();
 
+    public LockedKeys LockedKeys { get; } = new();
+
     public MemoryAccount Memory => memory;
 
     public ConnectionBudget Connections { get; } = new(memory.GetConnectionsLimit, time);

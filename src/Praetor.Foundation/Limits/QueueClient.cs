@@ -33,6 +33,9 @@ public sealed class QueueClient
 
     public bool IsAnonymous => Id.Level == ClientLevel.Anonymous;
 
+    /// <summary>The table that all clients of the queue share.</summary>
+    public LockedKeys LockedKeys => _queue.LockedKeys;
+
     /// <summary>How long the client has occupied slots lately. <see cref="FairQueue.Age"/> lets it decay.</summary>
     public TimeSpan ProcessorTime => new(Volatile.Read(ref _processorTicks));
 

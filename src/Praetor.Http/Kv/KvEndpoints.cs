@@ -56,7 +56,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         MetaHeaders.Set(exchange.Headers, reply);
-        LockedKeys.Observe(request.Key, isList: false, reply.Entries);
+        exchange.Client?.LockedKeys.Observe(request.Key, isList: false, reply.Entries);
         if (reply.Entries is not [var entry, ..])
         {
             await exchange.RespondAsync(StatusCodes.Status404NotFound);
@@ -83,7 +83,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         MetaHeaders.Set(exchange.Headers, reply);
-        LockedKeys.Observe(request.Key, isList: true, reply.Entries);
+        exchange.Client?.LockedKeys.Observe(request.Key, isList: true, reply.Entries);
         if (reply.Entries is not { Count: > 0 })
         {
             await exchange.RespondAsync(StatusCodes.Status404NotFound);

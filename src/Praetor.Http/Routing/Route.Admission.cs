@@ -60,7 +60,7 @@ internal sealed partial record Route
         if (Admission == Admission.Kv && !client.IsAnonymous)
         {
             var isList = query.Has("recurse") || query.Has("keys");
-            return VitalCalls.ClassifyKvRead(exchange.PathRest, isList, IsBlocking(query));
+            return client.LockedKeys.ClassifyKvRead(exchange.PathRest, isList, IsBlocking(query));
         }
 
         if (IsBlocking(query) || Admission == Admission.Watch)

@@ -7,11 +7,15 @@ namespace Praetor.Model.Rpc;
 /// <summary>Decides how the fair queue treats an RPC call. <c>Route.Classify</c> does the same for HTTP.</summary>
 public static class VitalCalls
 {
+    // The prefix of a Patroni cluster or of a semaphore has a key for each member. A longer list is not a small read.
+    private const int EntriesMax = 256;
+    private const int ValueBytesMax = 64 * 1024;
+
     /// <summary>Classifies a small call of a client that is not anonymous.</summary>
-    public static RequestKind Classify(RpcMethod method, object? request) =>
+    public static RequestKind Classify(RpcMethod method, object? request, LockedKeys locked) =>
         request switch
         {
-            KeyRequest read => ClassifyKvRead(read.Key, method == KvMethods.List, read.MinQueryIndex > 0),
+            KeyRequest read => locked.ClassifyKvRead(read.Key, method == KvMethods.List, read.MinQueryIndex > 0),
             KvsRequest { Op: KvOp.Lock or KvOp.Unlock } => RequestKind.Exempt,
             QueryOptions { MinQueryIndex: > 0 } => RequestKind.BlockingQuery,
             _ when method.Priority >= CallPriority.Vital => RequestKind.Exempt,
@@ -26,19 +30,43 @@ public static class VitalCalls
     /// Whether the call is sent over the connection that is reserved for vital calls. The status methods test the
     /// ordinary connection, and a KV entry without a lock may be large.
     /// </summary>
-    public static bool UsesReservedConnection(RpcMethod method, object? request) =>
+    public static bool UsesReservedConnection(RpcMethod method, object? request, LockedKeys locked) =>
         request is KeyRequest read
-            ? read.MinQueryIndex == 0 && LockedKeys.Contains(read.Key, method == KvMethods.List)
-            : method.Priority != CallPriority.Probe && Classify(method, request) == RequestKind.Exempt;
+            ? read.MinQueryIndex == 0 && locked.Contains(read.Key, method == KvMethods.List)
+            : method.Priority != CallPriority.Probe && Classify(method, request, locked) == RequestKind.Exempt;
 
     /// <param name="key">The key, or the prefix of a list.</param>
-    public static RequestKind ClassifyKvRead(ByteString key, bool isList, bool isBlocking)
+    public static RequestKind ClassifyKvRead(this LockedKeys locked, ByteString key, bool isList, bool isBlocking)
     {
         if (isBlocking)
         {
-            return LockedKeys.Contains(key, isList) ? RequestKind.LockQuery : RequestKind.BlockingQuery;
+            return locked.Contains(key, isList) ? RequestKind.LockQuery : RequestKind.BlockingQuery;
         }
 
-        return !isList || LockedKeys.Contains(key, isList) ? RequestKind.SmallRead : RequestKind.Read;
+        return !isList || locked.Contains(key, isList) ? RequestKind.SmallRead : RequestKind.Read;
+    }
+
+    /// <summary>
+    /// Remembers the key or prefix of a read if its result is small and has a locked entry. Forgets it when its result
+    /// has become large.
+    /// </summary>
+    public static void Observe(this LockedKeys locked, ByteString key, bool isList, IReadOnlyList<DirEntry>? entries)
+    {
+        var hasLock = false;
+        var bytes = 0L;
+        for (var i = 0; i < entries?.Count && entries.Count <= EntriesMax; i++)
+        {
+            hasLock |= entries[i].Session.Length > 0;
+            bytes += entries[i].Value?.Length ?? 0;
+        }
+
+        if (entries?.Count > EntriesMax || bytes > ValueBytesMax)
+        {
+            locked.Remove(key, isList);
+        }
+        else if (hasLock)
+        {
+            locked.Add(key, isList);
+        }
     }
 }

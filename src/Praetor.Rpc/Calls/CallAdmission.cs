@@ -51,7 +51,7 @@ internal sealed record CallAdmission(
         // working at that agent until the reply arrives.
         if (request is not null && (!client.IsAnonymous || method.Priority >= CallPriority.Vital))
         {
-            return VitalCalls.Classify(method, request);
+            return VitalCalls.Classify(method, request, client.LockedKeys);
         }
 
         // The read may be a blocking query.

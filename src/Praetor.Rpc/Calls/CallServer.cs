@@ -191,7 +191,7 @@ internal sealed class CallServer(
         }
 
         using var gone = CancellationTokenSource.CreateLinkedTokenSource(served.Deadline.Token);
-        var call = new IncomingCall(link, request, served.Reply, gone.Token) { Decoded = decoded };
+        var call = new IncomingCall(link, client.LockedKeys, request, served.Reply, gone.Token) { Decoded = decoded };
         served.Reply.Client = client;
         if (await client.AdmitAsync(kind) is { } reason)
         {

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
@@ -10,6 +11,7 @@ namespace Praetor.Rpc.Calls;
 /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
 internal sealed class IncomingCall(
     IServerLink link,
+    LockedKeys lockedKeys,
     ReadOnlyMemory<byte> request,
     ReplyBuffer reply,
     CancellationToken cancellationToken
@@ -45,7 +47,7 @@ internal sealed class IncomingCall(
 
         if (decoded is KeyRequest read && value is IndexedDirEntries found)
         {
-            LockedKeys.Observe(read.Key, ReferenceEquals(method, KvMethods.List), found.Entries);
+            lockedKeys.Observe(read.Key, ReferenceEquals(method, KvMethods.List), found.Entries);
         }
 
         Error = await reply.EncodeAsync(method, value, cancellationToken);

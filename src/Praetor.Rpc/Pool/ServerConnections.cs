@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
@@ -73,6 +74,9 @@ public sealed partial class ServerConnections(
     /// How long a response may take, in addition to the wait time of a blocking query. It can change at any time.
     /// </summary>
     public TimeSpan CallTimeout { get; set; } = callTimeout;
+
+    /// <summary>Decides which KV reads are vital. An agent sets the table of its fair queue.</summary>
+    public LockedKeys LockedKeys { get; set; } = new();
 
     /// <summary>
     /// This agent's <c>default_query_time</c>. A server with the same setting holds a blocking query for that long.
@@ -265,7 +269,7 @@ public sealed partial class ServerConnections(
         CancellationToken cancellationToken
     )
     {
-        if (!VitalCalls.UsesReservedConnection(method, request))
+        if (!VitalCalls.UsesReservedConnection(method, request, LockedKeys))
         {
             return request is ProbeRequest ? ProbeConnectionNumber : 0;
         }

@@ -119,7 +119,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         // 3. The role. The local agent comes first, so that an invalid service prevents a conversion of Consul's data.
         var report = CreateReport(_pools, certificates);
         var role = CreateRole(data.Disk, _pools, pools, certificates, access, report);
-        var links = CreateLinks(role);
+        var links = CreateLinks(role, _pools);
         var agent = await StartAgentAsync(AgentSeams(data, role, links, _pools, certificates));
         await StartRoleAsync(role, links, data.Disk, _pools);
 
@@ -281,8 +281,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
         return _parts.Add(_role, static it => it.EndWaits());
     }
 
-    private ServerLinkChain CreateLinks(IAgentRole role) =>
-        _parts.Add(new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics), static it => it.EndWaits());
+    private ServerLinkChain CreateLinks(IAgentRole role, AgentPools pools) =>
+        _parts.Add(new ServerLinkChain(_config, role, pools, _loggers, _telemetry.Metrics), static it => it.EndWaits());
 
     private async ValueTask StartRoleAsync(IAgentRole role, ServerLinkChain links, IDisk disk, AgentPools pools)
     {
@@ -507,7 +507,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     ) =>
         new()
         {
-            Server = new FeatureCheck(links.AgentLink, pools.ListOwnServers),
+            Server = links.AgentLink,
             Tokens = role.Tokens,
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,

@@ -77,6 +77,7 @@ internal sealed class ClientRole : IAgentRole
             Tokens.IsEnabled ? Tokens.GetClient : null,
             Tokens.Recognize
         );
+        _outgoing.Connections.LockedKeys = Queue.LockedKeys;
         Snapshots = CreateSnapshots();
     }
 

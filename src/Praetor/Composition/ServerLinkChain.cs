@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Agent.Caching;
+using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
 using Praetor.Agent.Streaming;
 using Praetor.Configuration;
@@ -25,7 +26,13 @@ internal sealed class ServerLinkChain : IDisposable
     private readonly StaleReads? _stale;
 
     /// <summary>Builds the whole chain, from the server back to the interfaces.</summary>
-    public ServerLinkChain(AgentConfig config, IAgentRole role, ILoggerFactory loggers, IMeterFactory meters)
+    public ServerLinkChain(
+        AgentConfig config,
+        IAgentRole role,
+        AgentPools pools,
+        ILoggerFactory loggers,
+        IMeterFactory meters
+    )
     {
         var time = TimeProvider.System;
         var waits = config.Http.QueryWaits;
@@ -67,7 +74,8 @@ internal sealed class ServerLinkChain : IDisposable
         }
 
         // 5. HTTP, xDS and the agent itself repeat a read at the leader if the reply is older than max_stale.
-        AgentLink = new StalenessLimit(link);
+        //    A write is rejected if a server is too old for its features.
+        AgentLink = new FeatureCheck(new StalenessLimit(link), pools.ListOwnServers);
 
         // 6. DNS records its reads, and may use the agent's cache. DNS applies its own max_stale.
         CreateDnsLink = agent => new RecordingLink(

@@ -133,6 +133,7 @@ internal sealed class ServerRole : IAgentRole
         );
         _grpcCalls = calls with { Source = "grpc" };
         Queue = FairQueue.CreateForProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null);
+        _outgoing.Connections.LockedKeys = Queue.LockedKeys;
         _grpcServer = new GrpcServer(CreatePortServices(config), Queue, TimeProvider.System, loggers, meters);
         var portOptions = BuildPortOptions(config, calls, tls, loggers, meters);
         _port = new ServerPort(portOptions, TimeProvider.System, loggers.CreateLogger<ServerPort>());

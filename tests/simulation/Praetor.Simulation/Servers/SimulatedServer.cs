@@ -71,6 +71,8 @@ internal sealed class SimulatedServer
             },
             new ServerSeams
             {
+                // These servers have no proxies.
+                ValidateRendering = static _ => null,
                 Disk = slot.Disk,
                 Lan = _member.Pool,
                 Wan = _wan?.Pool,

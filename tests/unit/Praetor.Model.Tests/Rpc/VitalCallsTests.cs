@@ -9,6 +9,8 @@ namespace Praetor.Model.Tests.Rpc;
 
 public sealed class VitalCallsTests
 {
+    private readonly LockedKeys _locked = new();
+
     [Theory]
     [InlineData("patroni/", "session", 10, RequestKind.SmallRead, RequestKind.LockQuery)]
     [InlineData("config/", "", 10, RequestKind.Read, RequestKind.BlockingQuery)]
@@ -23,37 +25,37 @@ public sealed class VitalCallsTests
     {
         var read = new KeyRequest { Key = prefix };
 
-        LockedKeys.Observe(
+        _locked.Observe(
             read.Key,
             isList: true,
             [new DirEntry { Value = new byte[length] }, new DirEntry { Session = session }]
         );
 
-        Assert.Equal(ofRead, VitalCalls.Classify(KvMethods.List, read));
-        Assert.Equal(ofQuery, VitalCalls.Classify(KvMethods.List, read with { MinQueryIndex = 1 }));
-        Assert.Equal(ofRead.IsVital, VitalCalls.UsesReservedConnection(KvMethods.List, read));
+        Assert.Equal(ofRead, VitalCalls.Classify(KvMethods.List, read, _locked));
+        Assert.Equal(ofQuery, VitalCalls.Classify(KvMethods.List, read with { MinQueryIndex = 1 }, _locked));
+        Assert.Equal(ofRead.IsVital, VitalCalls.UsesReservedConnection(KvMethods.List, read, _locked));
     }
 
     [Fact]
     public void Locked_key_does_not_make_its_prefix_vital_and_a_list_that_has_grown_is_no_longer_vital()
     {
         var locked = new DirEntry { Session = "session" };
-        LockedKeys.Observe("app", isList: false, [locked]);
-        Assert.False(LockedKeys.Contains("app", isList: true));
+        _locked.Observe("app", isList: false, [locked]);
+        Assert.False(_locked.Contains("app", isList: true));
 
-        LockedKeys.Observe("app", isList: true, [locked]);
-        LockedKeys.Observe("app", isList: true, [.. Enumerable.Repeat(locked, 1000)]);
+        _locked.Observe("app", isList: true, [locked]);
+        _locked.Observe("app", isList: true, [.. Enumerable.Repeat(locked, 1000)]);
 
-        Assert.False(LockedKeys.Contains("app", isList: true));
+        Assert.False(_locked.Contains("app", isList: true));
     }
 
     [Fact]
     public void Reserved_connection_carries_sessions_and_locks_but_no_other_writes_and_no_probes()
     {
-        Assert.True(VitalCalls.UsesReservedConnection(SessionMethods.Renew, new SessionSpecificRequest()));
-        Assert.True(VitalCalls.UsesReservedConnection(KvMethods.Apply, new KvsRequest { Op = KvOp.Lock }));
-        Assert.True(VitalCalls.UsesReservedConnection(KvMethods.Apply, new KvsRequest { Op = KvOp.Unlock }));
-        Assert.False(VitalCalls.UsesReservedConnection(KvMethods.Apply, new KvsRequest { Op = KvOp.Set }));
-        Assert.False(VitalCalls.UsesReservedConnection(StatusMethods.Ping, EmptyRequest.Empty));
+        Assert.True(VitalCalls.UsesReservedConnection(SessionMethods.Renew, new SessionSpecificRequest(), _locked));
+        Assert.True(VitalCalls.UsesReservedConnection(KvMethods.Apply, new KvsRequest { Op = KvOp.Lock }, _locked));
+        Assert.True(VitalCalls.UsesReservedConnection(KvMethods.Apply, new KvsRequest { Op = KvOp.Unlock }, _locked));
+        Assert.False(VitalCalls.UsesReservedConnection(KvMethods.Apply, new KvsRequest { Op = KvOp.Set }, _locked));
+        Assert.False(VitalCalls.UsesReservedConnection(StatusMethods.Ping, EmptyRequest.Empty, _locked));
     }
 }

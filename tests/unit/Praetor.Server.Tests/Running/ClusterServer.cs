@@ -112,6 +112,8 @@ internal sealed class ClusterServer : IAsyncDisposable
             },
             new ServerSeams
             {
+                // These servers have no proxies.
+                ValidateRendering = static _ => null,
                 Disk = options.Disk,
                 Lan = _lan,
                 HasSearched = options.HasSearched,

@@ -67,6 +67,8 @@ internal sealed class RunningServer : IAsyncDisposable
             (changed ?? (static it => it))(
                 new ServerSeams
                 {
+                    // These servers have no proxies.
+                    ValidateRendering = static _ => null,
                     Disk = disk ?? new MemoryDisk(),
                     Lan = Lan,
                     Wan = wan,
