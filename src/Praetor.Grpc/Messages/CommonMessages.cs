@@ -2,7 +2,6 @@ using Google.Protobuf.Collections;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation.Text;
 using Praetor.Model;
-using Praetor.Model.Catalog;
 using Common = Praetor.Model.Protos;
 
 namespace Praetor.Grpc.Messages;
@@ -17,12 +16,6 @@ internal static class CommonMessages
     /// <summary>Consul always writes this message, even without indexes.</summary>
     public static Protos.RaftIndex ToIndexMessage(IRaftIndexed record) =>
         new() { CreateIndex = record.CreateIndex, ModifyIndex = record.ModifyIndex };
-
-    public static Common.Locality ToMessage(this Locality locality) =>
-        new() { Region = locality.Region, Zone = locality.Zone };
-
-    public static Locality ToRecord(this Common.Locality message) =>
-        new() { Region = message.Region, Zone = message.Zone };
 
     public static Duration ToMessage(this GoDuration duration) =>
         new()
@@ -63,6 +56,10 @@ internal static class CommonMessages
     /// <summary>The elements of a repeated field, from a list or map that may be null.</summary>
     public static IEnumerable<TMessage> Each<T, TMessage>(this IEnumerable<T>? records, Func<T, TMessage> convert) =>
         records?.Select(convert) ?? [];
+
+    /// <summary>A repeated field and its elements are never null, but protoc's code does not say so.</summary>
+    public static RepeatedField<T> NonNull<T>(this RepeatedField<T?>? field)
+        where T : class => field!;
 
     public static IReadOnlyList<string>? ToTexts(this RepeatedField<string> texts) =>
         texts.Count == 0 ? null : texts.ToArray();

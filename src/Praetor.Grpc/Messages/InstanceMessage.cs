@@ -1,161 +1,114 @@
+using Google.Protobuf;
+using Google.Protobuf.Collections;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Text;
+using Praetor.Model;
 using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Riok.Mapperly.Abstractions;
+using Common = Praetor.Model.Protos;
 
 namespace Praetor.Grpc.Messages;
 
-/// <summary>Converts an instance with its node and checks between the model and <c>service.proto</c>.</summary>
-internal static class InstanceMessage
+/// <summary>
+/// Converts an instance with its node and checks between the model and <c>service.proto</c>. Mapperly generates the
+/// partial methods, and warns about a field that gets no value. A list or map without elements becomes null, as in Go.
+/// </summary>
+[Mapper(
+    PropertyNameMappingStrategy = PropertyNameMappingStrategy.CaseInsensitive,
+    RequiredMappingStrategy = RequiredMappingStrategy.Target,
+    ThrowOnMappingNullMismatch = false
+)]
+internal static partial class InstanceMessage
 {
-    public static Protos.CheckServiceNode ToMessage(this CheckServiceNode instance) =>
-        new()
-        {
-            Node = instance.Node?.ToMessage(),
-            Service = instance.Service?.ToMessage(),
-            Checks = { instance.Checks.Each(CheckMessage.ToMessage) },
-        };
+    public static partial Protos.CheckServiceNode ToMessage(this CheckServiceNode instance);
 
-    public static CheckServiceNode ToRecord(this Protos.CheckServiceNode message) =>
-        new()
-        {
-            Node = message.Node?.ToRecord(),
-            Service = message.Service?.ToRecord(),
-            Checks = message.Checks.ToRecords(CheckMessage.ToRecord),
-        };
+    public static partial CheckServiceNode ToRecord(this Protos.CheckServiceNode message);
 
-    private static Protos.Node ToMessage(this Node node) =>
-        new()
-        {
-            Id = node.ID,
-            Name = node.Name,
-            Address = node.Address,
-            Datacenter = node.Datacenter,
-            TaggedAddresses = { node.TaggedAddresses.ToPairs() },
-            Meta = { node.Meta.ToPairs() },
-            RaftIndex = CommonMessages.ToIndexMessage(node),
-            Partition = node.Partition,
-            PeerName = node.PeerName,
-            Locality = node.Locality?.ToMessage(),
-        };
+    [MapPropertyFromSource(nameof(Protos.Node.RaftIndex), Use = nameof(ToIndexMessage))]
+    private static partial Protos.Node ToMessage(Node node);
 
-    private static Node ToRecord(this Protos.Node message) =>
-        new()
-        {
-            ID = message.Id,
-            Name = message.Name,
-            Address = message.Address,
-            Datacenter = message.Datacenter,
-            TaggedAddresses = message.TaggedAddresses.ToMap(),
-            Meta = message.Meta.ToMap(),
-            CreateIndex = message.RaftIndex?.CreateIndex ?? 0,
-            ModifyIndex = message.RaftIndex?.ModifyIndex ?? 0,
-            Partition = message.Partition,
-            PeerName = message.PeerName,
-            Locality = message.Locality?.ToRecord(),
-        };
+    [MapNestedProperties(nameof(message.RaftIndex))]
+    private static partial Node ToRecord(Protos.Node message);
 
-    private static Protos.NodeService ToMessage(this NodeService service) =>
-        new()
-        {
-            Kind = service.Kind,
-            Id = service.ID,
-            Service = service.Service,
-            Tags = { service.Tags ?? [] },
-            Address = service.Address,
-            Meta = { service.Meta.ToPairs() },
-            Port = service.Port,
-            Ports = { service.Ports.Each(ToMessage) },
-            Weights = service.Weights?.ToMessage(),
-            EnableTagOverride = service.EnableTagOverride,
-            Proxy = service.Proxy.ToMessage(),
-            Connect = service.Connect.ToMessage(),
-            LocallyRegisteredAsSidecar = service.LocallyRegisteredAsSidecar,
-            RaftIndex = CommonMessages.ToIndexMessage(service),
-            TaggedAddresses =
-            {
-                service.TaggedAddresses.Each(static pair => new Protos.AddressPair
-                {
-                    Key = pair.Key,
-                    Value = pair.Value.ToMessage(),
-                }),
-            },
-            EnterpriseMeta = new(),
-            SocketPath = service.SocketPath,
-            PeerName = service.PeerName,
-            Locality = service.Locality?.ToMessage(),
-        };
+    [MapPropertyFromSource(nameof(Protos.NodeService.RaftIndex), Use = nameof(ToIndexMessage))]
+    [MapValue(nameof(Protos.NodeService.EnterpriseMeta), Use = nameof(CreateEnterpriseMeta))]
+    private static partial Protos.NodeService ToMessage(NodeService service);
 
-    private static NodeService ToRecord(this Protos.NodeService message) =>
-        new()
-        {
-            Kind = message.Kind,
-            ID = message.Id,
-            Service = message.Service,
-            Tags = message.Tags.ToTexts(),
-            Address = message.Address,
-            Meta = message.Meta.ToMap(),
-            Port = message.Port,
-            Ports = message.Ports.ToRecords(ToRecord),
-            Weights = message.Weights?.ToRecord(),
-            EnableTagOverride = message.EnableTagOverride,
-            Proxy = (message.Proxy ?? new()).ToRecord(),
-            Connect = (message.Connect ?? new()).ToRecord(),
-            LocallyRegisteredAsSidecar = message.LocallyRegisteredAsSidecar,
-            CreateIndex = message.RaftIndex?.CreateIndex ?? 0,
-            ModifyIndex = message.RaftIndex?.ModifyIndex ?? 0,
-            TaggedAddresses = message.TaggedAddresses.ToMap(static pair =>
-                (pair.Key, (pair.Value ?? new()).ToRecord())
-            ),
-            SocketPath = message.SocketPath,
-            PeerName = message.PeerName,
-            Locality = message.Locality?.ToRecord(),
-        };
+    [MapNestedProperties(nameof(message.RaftIndex))]
+    private static partial NodeService ToRecord(Protos.NodeService message);
 
-    private static Protos.NamedPort ToMessage(NamedPort port) =>
-        new()
-        {
-            Name = port.Name,
-            Port = port.Port,
-            IsDefault = port.Default,
-        };
+    [MapPropertyFromSource(nameof(Protos.HealthCheck.RaftIndex), Use = nameof(ToIndexMessage))]
+    [MapValue(nameof(Protos.HealthCheck.EnterpriseMeta), Use = nameof(CreateEnterpriseMeta))]
+    private static partial Protos.HealthCheck ToMessage(HealthCheck check);
 
-    private static NamedPort ToRecord(Protos.NamedPort message) =>
-        new()
-        {
-            Name = message.Name,
-            Port = message.Port,
-            Default = message.IsDefault,
-        };
+    [MapNestedProperties(nameof(message.RaftIndex))]
+    private static partial HealthCheck ToRecord(Protos.HealthCheck message);
 
-    private static Protos.Weights ToMessage(this Weights weights) =>
-        new() { Passing = weights.Passing, Warning = weights.Warning };
+    [MapProperty(nameof(port.Default), nameof(Protos.NamedPort.IsDefault))]
+    private static partial Protos.NamedPort ToMessage(NamedPort port);
 
-    private static Weights ToRecord(this Protos.Weights message) =>
-        new() { Passing = message.Passing, Warning = message.Warning };
+    [MapProperty(nameof(message.IsDefault), nameof(NamedPort.Default))]
+    private static partial NamedPort ToRecord(Protos.NamedPort message);
 
-    private static Protos.ServiceAddress ToMessage(this ServiceAddress address) =>
-        new() { Address = address.Address, Port = address.Port };
+    private static partial ServiceAddress ToRecord(Protos.ServiceAddress message);
 
-    private static ServiceAddress ToRecord(this Protos.ServiceAddress message) =>
-        new() { Address = message.Address, Port = message.Port };
+    [MapperIgnoreTarget(nameof(Upstream.DestinationPort))]
+    [MapperIgnoreTarget(nameof(Upstream.IngressHosts))]
+    private static partial Upstream ToRecord(Protos.Upstream message);
 
-    private static Protos.ServiceConnect ToMessage(this ServiceConnect connect) =>
-        new() { Native = connect.Native, PeerMeta = connect.PeerMeta?.ToMessage() };
+    [MapperIgnoreTarget(nameof(ConnectProxyConfig.MutualTlsMode))]
+    private static partial ConnectProxyConfig ToRecord(Protos.ConnectProxyConfig message);
 
-    private static ServiceConnect ToRecord(this Protos.ServiceConnect message) =>
-        new() { Native = message.Native, PeerMeta = message.PeerMeta?.ToRecord() };
+    [MapperIgnoreTarget(nameof(ServiceConnect.SidecarService))]
+    private static partial ServiceConnect ToRecord(Protos.ServiceConnect message);
 
-    private static Protos.PeeringServiceMeta ToMessage(this PeeringServiceMeta meta) =>
-        new()
-        {
-            Sni = { meta.Sni ?? [] },
-            SpiffeId = { meta.SpiffeID ?? [] },
-            Protocol = meta.Protocol,
-        };
+    private static partial ExposePath ToRecord(Protos.ExposePath message);
 
-    private static PeeringServiceMeta ToRecord(this Protos.PeeringServiceMeta message) =>
-        new()
-        {
-            Sni = message.Sni.ToTexts(),
-            SpiffeID = message.SpiffeId.ToTexts(),
-            Protocol = message.Protocol,
-        };
+    private static partial EnvoyExtension ToRecord(Protos.EnvoyExtension message);
+
+    /// <summary>Consul always writes this message, even without indexes.</summary>
+    [UserMapping(Default = false)]
+    private static Protos.RaftIndex ToIndexMessage(IRaftIndexed record) => CommonMessages.ToIndexMessage(record);
+
+    private static Protos.EnterpriseMeta CreateEnterpriseMeta() => new();
+
+    private static Duration ToMessage(GoDuration duration) => duration.ToMessage();
+
+    // Mapperly finds the methods below by their exact types. It takes every type of protoc's code as nullable.
+    private static Protos.HeaderValue? ToMessage(IReadOnlyList<string>? values) => new() { Value = { values ?? [] } };
+
+    private static ByteString? ToMessage(IReadOnlyDictionary<string, object?>? map) => DynamicMessage.ToBytes(map);
+
+    private static IReadOnlyDictionary<string, object?>? ToRecord(ByteString? bytes) =>
+        DynamicMessage.ToMap(bytes ?? ByteString.Empty);
+
+    private static GoDuration ToRecord(Duration? message) => message.ToGoDuration();
+
+    private static IReadOnlyList<string>? ToRecord(RepeatedField<string?>? texts) => texts.NonNull().ToTexts();
+
+    private static IReadOnlyList<HealthCheck>? ToRecord(RepeatedField<Protos.HealthCheck?>? all) =>
+        all.NonNull().ToRecords(ToRecord);
+
+    private static IReadOnlyList<NamedPort>? ToRecord(RepeatedField<Protos.NamedPort?>? all) =>
+        all.NonNull().ToRecords(ToRecord);
+
+    private static IReadOnlyList<Upstream>? ToRecord(RepeatedField<Protos.Upstream?>? all) =>
+        all.NonNull().ToRecords(ToRecord);
+
+    private static IReadOnlyList<ExposePath>? ToRecord(RepeatedField<Protos.ExposePath?>? all) =>
+        all.NonNull().ToRecords(ToRecord);
+
+    private static IReadOnlyList<EnvoyExtension>? ToRecord(RepeatedField<Protos.EnvoyExtension?>? all) =>
+        all.NonNull().ToRecords(ToRecord);
+
+    private static IReadOnlyDictionary<string, string>? ToRecord(RepeatedField<Common.TextPair?>? pairs) =>
+        pairs.NonNull().ToMap();
+
+    private static IReadOnlyDictionary<string, ServiceAddress>? ToRecord(RepeatedField<Protos.AddressPair?>? pairs) =>
+        pairs.NonNull().ToMap(static pair => (pair.Key, ToRecord(pair.Value ?? new())));
+
+    private static IReadOnlyDictionary<string, IReadOnlyList<string>?>? ToRecord(
+        RepeatedField<Protos.HeaderPair?>? pairs
+    ) => pairs.NonNull().ToMap(static pair => (pair.Key, pair.Value?.Value.ToTexts()));
 }
