@@ -2,12 +2,12 @@ namespace Praetor.Foundation.Limits;
 
 /// <summary>What the <see cref="MemoryAccount"/> charges, in bytes.</summary>
 /// <remarks>
-/// Each figure is the measured memory, and about a fifth more for the exceptions that closing it allocates. The formula
-/// in docs/howto/size-servers.md is derived from these figures.
+/// Each figure is the measured memory, and most have a margin for the exceptions that closing allocates. The test stage
+/// <c>memory</c> compares each figure with the heap. The formula in docs/howto/size-servers.md is derived from them.
 /// </remarks>
 public static class MemoryCosts
 {
-    public const int HttpConnection = 11 * 1024;
+    public const int HttpConnection = 13 * 1024;
 
     /// <summary>Most of this memory belongs to OpenSSL, and counts for the container but not for the heap.</summary>
     public const int HttpsConnection = 48 * 1024;
@@ -39,7 +39,7 @@ public static class MemoryCosts
     /// Any request, with its call to another server. A leader needs a fifth of this, but may become a follower at any
     /// time.
     /// </summary>
-    public const int Request = 13 * 1024;
+    public const int Request = 11 * 1024;
 
     /// <summary>What a proxy's xDS stream needs in addition to its request, without any upstream.</summary>
     public const int Proxy = 48 * 1024;

@@ -164,8 +164,8 @@ def test_2000_blocking_queries_from_one_address():
     for connection in connections:
         connection.sendall(PREFACE + OPEN_WINDOW)
         send_requests(connection, 250, path, **{"x-consul-token": ROOT_TOKEN})
-    # Each query takes 23 KiB of an account of 117 MiB.
-    wait_until(lambda: read_gauge(agent, "overload_account_usage") > 2000 * 23 / 1024 / 117, "all queries wait")
+    # Each query takes 21 KiB of an account of 117 MiB.
+    wait_until(lambda: read_gauge(agent, "overload_account_usage") > 2000 * 21 / 1024 / 117, "all queries wait")
     call(agent, "PUT", "/v1/kv/a", "changed")
     assert [count_bodies(read_frames(it), 250, b"changed") for it in connections] == [250] * 8
     assert not read_rejections(agent), "the agent rejects nothing"
