@@ -6,7 +6,7 @@
 #   Faults: SECONDS         real servers under faults, whose clients' histories must be linearizable (Praetor.EndToEnd/Faults)
 #
 # A patch changes the bodies of methods in one project of src/. Only that project is compiled again.
-# The last line is `N passed, N failed`. A test fails if the defect survives it.
+# The last line is `N passed, N failed`. A test fails if the defect survives it, or if the defect does not compile.
 #
 # Usage: eng/mutants.sh [NAME...]    for example: eng/mutants.sh F0 P3
 set -euo pipefail
@@ -28,7 +28,7 @@ build() {
   dotnet build "$@" -p:TreatWarningsAsErrors=false -v quiet -clp:ErrorsOnly >build.log 2>&1 && return
   cat build.log
   echo "The build failed: dotnet build $*" >&2
-  exit 2
+  return 2
 }
 
 # projects_of PATCH: the directories of the projects whose programs run for this mutant.
@@ -86,12 +86,16 @@ for patch in "${patches[@]}"; do
   name=$(basename "$patch" .patch)
   changed=$(sed -nE 's|^\+\+\+ b/src/([^/]+)/.*|\1|p' "$patch" | sort -u)
   git apply "$patch"
-  build "src/$changed" --no-restore --no-dependencies
   mapfile -t lines < <(grep -E '^(Tests|Simulation|Faults): ' "$patch")
-  for line in "${lines[@]:?names no test}"; do
-    # shellcheck disable=SC2086
-    run_test $line
-  done
+  if build "src/$changed" --no-restore --no-dependencies; then
+    for line in "${lines[@]:?names no test}"; do
+      # shellcheck disable=SC2086
+      run_test $line
+    done
+  else
+    echo "[FAIL] $name does not compile"
+    failed=$((failed + 1))
+  fi
   git apply --reverse "$patch"
 done
 

@@ -92,6 +92,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need shellcheck shellcheck
     programs+=(ruff=0.16.9)
     ;;
+  types) programs+=("mypy=2.3.0 python=3.11") ;;
   workflows) programs+=(actionlint) ;;
   other-tools) programs+=(vault nomad terraform terraform-provider-consul traefik) ;;
   mesh)

@@ -63,6 +63,14 @@ stage_traffic() {
   pytest -n 3 tests/end-to-end/traffic
 }
 
+# Compares the constants of MemoryCosts with the heap. It needs the ordinary build, because it loads a probe into the process.
+stage_memory() {
+  eng/setup.sh clients
+  once build
+  once precompile
+  PRAETOR_BINARY=$PWD/artifacts/precompiled/praetor pytest -n 2 tests/end-to-end/memory_costs
+}
+
 # Replays of Consul's xDS responses and of its bootstrap files for Envoy.
 stage_xds() {
   eng/setup.sh xds
@@ -173,6 +181,7 @@ stage_format() {
   check dotnet csharpier check .
   check artifacts/programs/ruff/bin/ruff format --check
   check artifacts/programs/ruff/bin/ruff check
+  check check_python_types
   check lint_shell_scripts
   check eng/locks.sh check
   check eng/envoy-descriptors.sh --check
@@ -317,8 +326,18 @@ once() {
 }
 
 build() {
+  [ -z "${PRAETOR_BUILT:-}" ] || return 0
   echo "Building. The first build takes a few minutes, and prints only errors."
   dotnet build Praetor.slnx ${RunAnalyzers:+-warnaserror} -clp:ErrorsOnly -v quiet
+}
+
+# Tests need no annotations. Neither do the files of eng/untyped-python.txt, which are older than this check.
+check_python_types() {
+  local files
+  mapfile -t files < <(git ls-files '*.py' ':!tests' | grep -vxFf eng/untyped-python.txt)
+  [ "${#files[@]}" -gt 0 ] || return 0
+  eng/setup.sh types &&
+    MYPYPATH=bench artifacts/programs/mypy/bin/mypy --strict --allow-untyped-calls --follow-imports=silent --cache-dir artifacts/mypy "${files[@]}"
 }
 
 # Finds the scripts by their names and by their first lines.

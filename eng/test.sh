@@ -7,6 +7,7 @@
 #   eng/test.sh full STAGE...   the named stages in that form
 #
 #   PRAETOR_BINARY   the executable to test, instead of the ordinary or the native build
+#   PRAETOR_BUILT    if set, artifacts/bin has the ordinary build already, for example from another job of a workflow
 #   PRAETOR_JOBS     how many stages run at a time (default: 2)
 #   PRAETOR_SEED     a number that makes the simulations, fault tests and fuzzers try new cases
 #
@@ -20,7 +21,7 @@ export DOTNET_TieredPGO=0
 
 # The stages that run alone come first. The longest of the others, `web-ui`, follows, and the shorter ones run beside it.
 # The start of `web-ui` keeps all cores busy, so its first neighbour is `docs`, which has no deadlines.
-ci=(end-to-end regressions accidents traffic web-ui docs templates xds go dotnet deploy format)
+ci=(end-to-end regressions accidents traffic web-ui docs templates xds go dotnet memory deploy format)
 only_full=(walkthroughs samples containers packages fuzz mutants simulations overload partial-faults)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
