@@ -18,25 +18,19 @@ internal readonly record struct Target(string Host, int Port)
     {
         target = default;
         fault = "";
-        var colon = text.LastIndexOf(':');
-        if (colon < 0 || (text.EndsWith(']')))
+        if (!text.Contains(':', StringComparison.Ordinal) || text.EndsWith(']'))
         {
             fault = $"address {text}: missing port in address";
             return false;
         }
 
-        var host = text[..colon];
-        if (host.StartsWith('[') && host.EndsWith(']'))
-        {
-            host = host[1..^1];
-        }
-        else if (host.Contains(':', StringComparison.Ordinal))
+        if (HostPort.SplitUnlessIPv6(text) is not var (host, portName))
         {
             fault = $"address {text}: too many colons in address";
             return false;
         }
 
-        if (!PortNames.TryParse(text[(colon + 1)..], out var port))
+        if (!PortNames.TryParse(portName, out var port))
         {
             fault = $"address {text}: invalid port";
             return false;

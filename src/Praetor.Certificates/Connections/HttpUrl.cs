@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Certificates.Connections;
 
@@ -51,7 +52,7 @@ public static partial class HttpUrl
         }
 
         var scheme = to["scheme"].Success ? to["scheme"].Value : current.Scheme;
-        return Parse($"{scheme}:{(isRelative ? from : to)["authority"].Value}{RemoveDotSegments(path)}{query}");
+        return Parse($"{scheme}:{(isRelative ? from : to)["authority"].Value}{UrlText.RemoveDotSegments(path)}{query}");
     }
 
     private static Uri Parse(string text, UriCreationOptions options)
@@ -85,23 +86,4 @@ public static partial class HttpUrl
 
     private static string Escape(Regex invalid, string text) =>
         invalid.Replace(text, static match => Uri.EscapeDataString(match.Value));
-
-    private static string RemoveDotSegments(string path)
-    {
-        var segments = path.Split('/');
-        var kept = new List<string>();
-        foreach (var segment in segments)
-        {
-            if (segment is not ("." or ".."))
-            {
-                kept.Add(segment);
-            }
-            else if (segment == ".." && kept.Count > 1)
-            {
-                kept.RemoveAt(kept.Count - 1);
-            }
-        }
-
-        return string.Join('/', kept) + (segments[^1] is "." or ".." ? "/" : "");
-    }
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Network;
 using Praetor.Model.Json;
 using Praetor.RestClient;
 
@@ -175,16 +176,11 @@ internal sealed class ServicesRegisterCommand : ApiCommand
     /// <summary>
     /// Splits off the port after the last colon. The port is 0 if there is none, as in a bare IPv6 address.
     /// </summary>
-    private static (string Address, int Port) Split(string text)
-    {
-        var colon = text.LastIndexOf(':');
-        var hasPort =
-            colon >= 0 && (text.IndexOf(':', StringComparison.Ordinal) == colon || text[..colon].EndsWith(']'));
-        return
-            hasPort && int.TryParse(text[(colon + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var port)
-            ? (text[..colon].Trim('[', ']'), port)
+    private static (string Address, int Port) Split(string text) =>
+        HostPort.SplitUnlessIPv6(text) is var (host, digits)
+        && int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+            ? (host, port)
             : (text, 0);
-    }
 
     private static void WriteText(Utf8JsonWriter writer, string name, string value)
     {

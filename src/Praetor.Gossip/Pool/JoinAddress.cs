@@ -1,4 +1,3 @@
-using System.Globalization;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Gossip.Wire;
@@ -58,23 +57,15 @@ internal static class JoinAddress
     /// <summary>The node's name before the slash; empty if there is none.</summary>
     public static string ParseNode(string text) => text[..Math.Max(0, text.IndexOf('/', StringComparison.Ordinal))];
 
-    private static (string Host, ushort Port) Split(string text, int defaultPort)
-    {
-        // "::1" has no port, whereas "[::1]:8301" and "host:8301" have one.
-        var colon = text.LastIndexOf(':');
-        var isBare = colon < 0 || (text.IndexOf(':', StringComparison.Ordinal) != colon && text[colon - 1] != ']');
-        if (isBare)
-        {
-            return (text.Trim('[', ']'), (ushort)defaultPort);
-        }
-
-        return (text[..colon].Trim('[', ']'), ParsePort(text[(colon + 1)..]));
-    }
+    private static (string Host, ushort Port) Split(string text, int defaultPort) =>
+        HostPort.SplitUnlessIPv6(text) is var (host, port)
+            ? (host, ParsePort(port))
+            : (text.Trim('[', ']'), (ushort)defaultPort);
 
     /// <summary>The errors have Go's texts, which operators search for.</summary>
     private static ushort ParsePort(string text)
     {
-        if (ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port))
+        if (HostPort.TryParsePort(text, out var port))
         {
             return port;
         }

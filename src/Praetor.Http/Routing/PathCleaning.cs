@@ -1,5 +1,6 @@
 using System.Text;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Http.Routing;
 
@@ -33,53 +34,8 @@ internal static class PathCleaning
 
     public static ByteString Clean(ReadOnlySpan<byte> path)
     {
-        var segments = new List<byte[]>();
-        foreach (var range in path.Split((byte)'/'))
-        {
-            switch (path[range])
-            {
-                case [] or [(byte)'.']:
-                    break;
-                case [(byte)'.', (byte)'.']:
-                    segments.RemoveRange(Math.Max(0, segments.Count - 1), Math.Min(1, segments.Count));
-                    break;
-                case var segment:
-                    segments.Add(segment.ToArray());
-                    break;
-            }
-        }
-
-        var clean = new MemoryStream(path.Length);
-        foreach (var segment in segments)
-        {
-            clean.WriteByte((byte)'/');
-            clean.Write(segment);
-        }
-
-        if (segments.Count == 0 || path[^1] == '/')
-        {
-            clean.WriteByte((byte)'/');
-        }
-
-        return ByteString.Adopt(clean.ToArray());
-    }
-
-    /// <summary>Escapes a path for a URL, such as a Location header.</summary>
-    public static string Escape(ReadOnlySpan<byte> path)
-    {
-        var escaped = new StringBuilder(path.Length + 16);
-        foreach (var b in path)
-        {
-            if (char.IsAsciiLetterOrDigit((char)b) || "-_.~$&+,/:;=@".Contains((char)b, StringComparison.Ordinal))
-            {
-                escaped.Append((char)b);
-            }
-            else
-            {
-                escaped.Append('%').Append(Convert.ToHexString([b]));
-            }
-        }
-
-        return escaped.ToString();
+        // Latin-1 maps each byte to one character and back.
+        var clean = GoPath.Clean("/" + Encoding.Latin1.GetString(path));
+        return ByteString.Adopt(Encoding.Latin1.GetBytes(clean != "/" && path[^1] == '/' ? clean + "/" : clean));
     }
 }

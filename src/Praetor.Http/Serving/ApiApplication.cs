@@ -9,6 +9,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Primitives;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Metering;
+using Praetor.Foundation.Network;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.Model.Rpc;
@@ -195,12 +196,12 @@ internal sealed partial class ApiApplication(
         {
             return isUnprintable
                 ? exchange.RespondAsync(StatusCodes.Status400BadRequest)
-                : RedirectReadAsync(exchange, PathCleaning.Escape(PathCleaning.Clean(path).Span));
+                : RedirectReadAsync(exchange, UrlText.EscapePath(PathCleaning.Clean(path).Span));
         }
 
         if (addSlash || (route is null && settings.WebUi?.LacksSlash(target.Path.ToString()) == true))
         {
-            return RedirectReadAsync(exchange, PathCleaning.Escape(path) + "/");
+            return RedirectReadAsync(exchange, UrlText.EscapePath(path) + "/");
         }
 
         if (route is { IsForDebuggers: true })
@@ -237,7 +238,7 @@ internal sealed partial class ApiApplication(
         exchange.Headers[ErrorCodes.Header] = RpcErrorCode.Invalid.Name;
         return exchange.RespondWithTextAsync(
             StatusCodes.Status400BadRequest,
-            $"Invalid URL path: a write to {PathCleaning.Escape(exchange.Target.Path.Span)} is "
+            $"Invalid URL path: a write to {UrlText.EscapePath(exchange.Target.Path.Span)} is "
                 + "not redirected, and nothing "
                 + $"was changed. If you mean {escapedPath}, send the request to that path. For a KV key that contains "
                 + "\"//\" or the segment \".\" or \"..\", use /v1/txn"

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Configuration;
+using Praetor.Foundation.Network;
 using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -96,7 +97,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
             exchange.Target.Query.Split('&').Where(static pair => Uri.UnescapeDataString(pair.Split('=')[0]) != "token")
         );
         var text =
-            $"{ui.MetricsProxyUrl.TrimEnd('/')}/{PathCleaning.Escape(path)}{(query.Length > 0 ? "?" : "")}{query}";
+            $"{ui.MetricsProxyUrl.TrimEnd('/')}/{UrlText.EscapePath(path)}{(query.Length > 0 ? "?" : "")}{query}";
         return Uri.TryCreate(text, UriKind.Absolute, out var url) ? url : null;
     }
 

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using System.Text;
 using Praetor.Foundation;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Mesh.Spiffe;
@@ -95,15 +95,5 @@ public static class SpiffeUri
                 rest is [var high, var low, ..] && char.IsAsciiHexDigit(high) && char.IsAsciiHexDigit(low)
             );
 
-    private static string Escape(string part) =>
-        string.Concat(
-            Encoding
-                .UTF8.GetBytes(part)
-                .Select(static value =>
-                    char.IsAsciiLetterOrDigit((char)value)
-                    || "-_.~$&+,:;=@".Contains((char)value, StringComparison.Ordinal)
-                        ? ((char)value).ToString()
-                        : "%" + value.ToString("X2", CultureInfo.InvariantCulture)
-                )
-        );
+    private static string Escape(string part) => UrlText.Escape(Encoding.UTF8.GetBytes(part), "$&+,:;=@");
 }

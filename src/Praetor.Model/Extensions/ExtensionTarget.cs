@@ -1,5 +1,5 @@
-using System.Globalization;
 using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
@@ -25,11 +25,8 @@ public sealed partial record ExtensionTarget
     public (string Host, int Port)? Address()
     {
         var address = Uri[(Uri.IndexOf("://", StringComparison.Ordinal) is var scheme and >= 0 ? scheme + 3 : 0)..];
-        var colon = address.LastIndexOf(':');
-        return
-            colon >= 0
-            && ushort.TryParse(address.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
-            ? (address[..colon] is ['[', .. var inner, ']'] ? inner : address[..colon], port)
+        return HostPort.Split(address) is var (host, digits) && HostPort.TryParsePort(digits, out var port)
+            ? (host, port)
             : null;
     }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net.Sockets;
 using Praetor.Foundation.Network;
 using Praetor.Sockets;
@@ -88,11 +87,10 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
         return dialer.ConnectAsync(host.Length > 0 ? host : "127.0.0.1", port, cancellationToken);
     }
 
-    private static (string Host, int Port) Parse(string text)
-    {
-        var colon = IPText.TryParseHost(text, out _) ? -1 : text.LastIndexOf(':');
-        return colon >= 0 && ushort.TryParse(text.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
-            ? (text[..colon].Trim('[', ']'), port)
+    private static (string Host, int Port) Parse(string text) =>
+        !IPText.TryParseHost(text, out _)
+        && HostPort.Split(text) is var (host, digits)
+        && HostPort.TryParsePort(digits, out var port)
+            ? (host, port)
             : (text, PortDefault);
-    }
 }

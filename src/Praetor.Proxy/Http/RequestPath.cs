@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Proxy.Http;
 
@@ -45,25 +46,9 @@ internal static class RequestPath
             return path;
         }
 
-        if (WithUnreservedDecoded(path)?.Replace('\\', '/').Split('/') is not [_, .. var segments])
-        {
-            return null;
-        }
-
-        var kept = new List<string>();
-        foreach (var segment in segments)
-        {
-            if (segment is not ("." or ".."))
-            {
-                kept.Add(segment);
-            }
-            else if (segment == ".." && kept.Count > 0)
-            {
-                kept.RemoveAt(kept.Count - 1);
-            }
-        }
-
-        return "/" + string.Join('/', segments[^1] is "." or ".." ? kept.Append("") : kept);
+        return WithUnreservedDecoded(path) is { } decoded
+            ? UrlText.RemoveDotSegments(decoded.Replace('\\', '/'))
+            : null;
     }
 
     public static string WithSlashesMerged(string path)

@@ -9,6 +9,7 @@ using Envoy.Extensions.TransportSockets.Tls.V3;
 using Envoy.Type.Matcher.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Network;
 using Praetor.Mesh.Entries;
 using Praetor.Mesh.Names;
 using Praetor.Mesh.Spiffe;
@@ -224,11 +225,11 @@ internal sealed class ApiResources
     {
         if (
             Setting(_proxy.Config, "local_service_address") is { } both
-            && both.LastIndexOf(':') is >= 0 and var colon
-            && int.TryParse(both.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
+            && HostPort.Split(both) is var (host, digits)
+            && int.TryParse(digits, CultureInfo.InvariantCulture, out var port)
         )
         {
-            return CreateAddress(colon == 0 ? Loopback : both[..colon].Trim('[', ']'), port);
+            return CreateAddress(host.Length > 0 ? host : Loopback, port);
         }
 
         if (_proxy.LocalServiceSocketPath.Length > 0)

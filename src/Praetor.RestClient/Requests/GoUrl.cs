@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Foundation.Network;
 
 namespace Praetor.RestClient.Requests;
 
@@ -10,33 +11,11 @@ namespace Praetor.RestClient.Requests;
 public static class GoUrl
 {
     /// <summary>Escapes a path, and keeps its slashes.</summary>
-    public static string Path(ReadOnlySpan<byte> path) => Escape(path, "$&+,/:;=@"u8, plus: false);
+    public static string Path(ReadOnlySpan<byte> path) => UrlText.EscapePath(path);
 
     /// <summary>Escapes one path segment, including its slashes.</summary>
-    public static string Segment(string segment) => Escape(Encoding.UTF8.GetBytes(segment), "$&+:=@"u8, plus: false);
+    public static string Segment(string segment) => UrlText.Escape(Encoding.UTF8.GetBytes(segment), "$&+:=@");
 
     /// <summary>Escapes a query parameter's name or value.</summary>
-    public static string Query(string text) => Escape(Encoding.UTF8.GetBytes(text), [], plus: true);
-
-    private static string Escape(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> alsoPlain, bool plus)
-    {
-        var escaped = new StringBuilder(bytes.Length);
-        foreach (var octet in bytes)
-        {
-            if (char.IsAsciiLetterOrDigit((char)octet) || "-_.~"u8.Contains(octet) || alsoPlain.Contains(octet))
-            {
-                escaped.Append((char)octet);
-            }
-            else if (plus && octet == ' ')
-            {
-                escaped.Append('+');
-            }
-            else
-            {
-                escaped.Append('%').Append(Convert.ToHexString([octet]));
-            }
-        }
-
-        return escaped.ToString();
-    }
+    public static string Query(string text) => UrlText.Escape(Encoding.UTF8.GetBytes(text), " ").Replace(' ', '+');
 }

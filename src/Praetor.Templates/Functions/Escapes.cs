@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Templates.Functions;
@@ -48,19 +49,5 @@ internal static class Escapes
     /// Encodes each byte as <c>%XX</c>, except for the unreserved characters of RFC 3986 and the characters in
     /// <paramref name="alsoPlain"/>.
     /// </summary>
-    public static string Percent(string text, string alsoPlain)
-    {
-        var escaped = new StringBuilder();
-        foreach (var character in GoString.ToBytes(text).Select(static it => (char)it))
-        {
-            _ =
-                char.IsAsciiLetterOrDigit(character)
-                || character is '-' or '_' or '.' or '~'
-                || alsoPlain.Contains(character)
-                    ? escaped.Append(character)
-                    : escaped.Append(CultureInfo.InvariantCulture, $"%{(int)character:X2}");
-        }
-
-        return escaped.ToString();
-    }
+    public static string Percent(string text, string alsoPlain) => UrlText.Escape(GoString.ToBytes(text), alsoPlain);
 }

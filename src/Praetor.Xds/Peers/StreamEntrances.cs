@@ -1,7 +1,7 @@
-using System.Globalization;
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Endpoint.V3;
 using Envoy.Config.Listener.V3;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Names;
 using Praetor.Model.Catalog;
@@ -93,13 +93,12 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
     private static List<LbEndpoint> BuildEndpoints(IEnumerable<DialedServer> servers) =>
         [
             .. from server in servers
-            let colon = server.Address.LastIndexOf(':')
-            let port = ushort.TryParse(server.Address.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var number)
-                ? number
-                : 0
-            let host = server.Address[..Math.Max(colon, 0)].Trim('[', ']')
-            where port > 0 && (Basics.ParseIP(host) is not null || TrustedPeers.IsHostName(host))
-            select EndpointAt(host, port),
+            let address = HostPort.TrySplit(server.Address, out var host, out var port)
+                ? (Host: host, Port: port)
+                : (Host: "", Port: default)
+            where
+                address.Port > 0 && (Basics.ParseIP(address.Host) is not null || TrustedPeers.IsHostName(address.Host))
+            select EndpointAt(address.Host, address.Port),
         ];
 
     private static LbEndpoint EndpointAt(string host, int port) =>

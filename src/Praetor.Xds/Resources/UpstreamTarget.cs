@@ -53,7 +53,7 @@ internal sealed record UpstreamTarget(string Name)
     public string RenamedServices { get; init; } = "";
 
     /// <summary>The plain name of the service or prepared query, by which extensions select it.</summary>
-    public string Service => Chain?.Service ?? Query?.Name ?? Import?.Service ?? "";
+    public string Service => Chain?.Service ?? Query?.Name ?? Import?.Name ?? "";
 
     public TrafficKey TrafficKey => TrafficKey.To(Service);
 

@@ -85,13 +85,12 @@ internal static class DnsInterface
             return new IPEndPoint(address.Address, address.Port == 0 ? DnsPort : address.Port);
         }
 
-        var colon = text.LastIndexOf(':');
-        if (colon < 0 || !PortNames.TryParse(text[(colon + 1)..], out var port))
+        if (HostPort.Split(text) is not var (name, portName) || !PortNames.TryParse(portName, out var port))
         {
             return new DnsEndPoint(text, DnsPort);
         }
 
-        var host = colon > 0 ? text[..colon] : "localhost";
+        var host = name.Length > 0 ? name : "localhost";
         return IPText.TryParseHost(host, out var ip) ? new IPEndPoint(ip, port) : new DnsEndPoint(host, port);
     }
 

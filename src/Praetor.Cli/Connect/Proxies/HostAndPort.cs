@@ -1,6 +1,6 @@
-using System.Globalization;
 using System.Net.Sockets;
 using Praetor.Cli.Running;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Sockets;
 
@@ -14,27 +14,10 @@ public sealed record HostAndPort(string Host, int Port)
     public const string IPv6Loopback = "::1";
 
     /// <summary>Parses <c>host:port</c>, <c>[IPv6]:port</c> or <c>:port</c>. Returns null for anything else.</summary>
-    public static HostAndPort? Parse(string address)
-    {
-        var colon = address.LastIndexOf(':');
-        if (
-            colon < 0
-            || !ushort.TryParse(
-                address.AsSpan(colon + 1),
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var port
-            )
-        )
-        {
-            return null;
-        }
-
-        var host = address[..colon];
-        return host is ['[', .. var inner, ']'] ? new(inner, port)
-            : host.Contains(':', StringComparison.Ordinal) ? null
-            : new(host, port);
-    }
+    public static HostAndPort? Parse(string address) =>
+        HostPort.SplitUnlessIPv6(address) is var (host, digits) && HostPort.TryParsePort(digits, out var port)
+            ? new(host, port)
+            : null;
 
     /// <param name="source">The flag or key that has the address, for the error.</param>
     /// <exception cref="CommandException">The address is not of the form host:port.</exception>

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Network;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.TestKit.Fuzzing;
@@ -29,7 +30,7 @@ public sealed class TargetFuzzTests
                 target.IsPrintable();
                 var clean = PathCleaning.Clean(target.Path.Span);
                 Assert.True(PathCleaning.IsClean(clean.Span));
-                PathCleaning.Escape(clean.Span);
+                UrlText.EscapePath(clean.Span);
                 return true;
             }
         );
