@@ -134,15 +134,12 @@ internal sealed class SnapshotAgentFiles
 
     private static string? Validate(Func<string, bool> isAgentKey, ConfigFile file)
     {
-        // The leaves of all blocks are used, so only the values of single keys can be lost.
-        var repeated = new RepeatedKeys(
-            isMerged: static _ => false,
-            isCollected: static it => it.Value is ListNode or ObjectNode
-        );
         var own = file.Root.Entries.Where(static it => it.Key.Equals(Block, StringComparison.OrdinalIgnoreCase));
         return file.ValidateKeys(isAgentKey, Block)
             ?? (
-                repeated.Validate(new(default, [.. own])) is { } fault ? $"failed to parse {file.Path}: {fault}" : null
+                RepeatedKeys.OfSingleValues.Validate(new(default, [.. own])) is { } fault
+                    ? $"failed to parse {file.Path}: {fault}"
+                    : null
             );
     }
 

@@ -15,12 +15,6 @@ internal sealed class SourceReader(
     List<string> warnings
 )
 {
-    // The agent merges repeated sections and lists.
-    private static readonly RepeatedKeys Repeated = new(
-        isMerged: static _ => false,
-        isCollected: static it => it.Value is ListNode or ObjectNode
-    );
-
     /// <summary>The configuration of the file, or of each file of the directory in byte order of the names.</summary>
     public IEnumerable<RawConfig> Read(string path)
     {
@@ -60,7 +54,7 @@ internal sealed class SourceReader(
         }
 
         // A later value also overrides an earlier one across files, so an error would stop agents that work.
-        if (Repeated.Validate(node) is { } repeated)
+        if (RepeatedKeys.OfSingleValues.Validate(node) is { } repeated)
         {
             warnings.Add($"{source}: {repeated}. The last value applies");
         }

@@ -10,6 +10,10 @@ namespace Praetor.Foundation.Hcl;
 /// <param name="isCollected">Whether the decoder uses every value of this member if an object repeats it.</param>
 public sealed class RepeatedKeys(Func<string, bool> isMerged, Func<ObjectEntry, bool> isCollected)
 {
+    /// <summary>The rules for a decoder that uses every repeated block and list, and so can lose only a single value.</summary>
+    public static RepeatedKeys OfSingleValues { get; } =
+        new(isMerged: static _ => false, isCollected: static it => it.Value is ListNode or ObjectNode);
+
     /// <summary>Returns a sentence about the first such key, or null.</summary>
     public string? Validate(ObjectNode root) =>
         Find(root) is { } entry ? $"At {entry.Position}: {entry.Key}: set more than once, with different values" : null;

@@ -11,13 +11,13 @@ namespace Praetor.Cli.Acl.Templates;
 /// </summary>
 internal static class TemplateFile
 {
-    private static readonly RepeatedKeys Repeated = new(
-        isMerged: static _ => false,
-        isCollected: static it => it.Value is ListNode or ObjectNode
-    );
-
     public static IReadOnlyList<AclTemplatedPolicy> Parse(string text) =>
-        (HclTree.TryRead(text, out var document, out var error) ? Repeated.Validate(document) : error) is { } fault
+        (
+            HclTree.TryRead(text, out var document, out var error)
+                ? RepeatedKeys.OfSingleValues.Validate(document)
+                : error
+        )
+            is { } fault
             ? throw Invalid(fault)
             : [.. document.Entries.SelectMany(ReadPolicies)];
 
