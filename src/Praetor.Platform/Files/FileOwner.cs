@@ -29,14 +29,6 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
             : default;
     }
 
-    /// <summary>Whether a symbolic link belongs neither to root nor to this process's user.</summary>
-    public static bool IsForeignLink(string path)
-    {
-        var status = new uint[64];
-        return !OperatingSystem.IsWindows()
-            && (LinkStatus(path, status) != 0 || (status[2] != 0 && status[2] != GetEffectiveUser()));
-    }
-
     /// <summary>Fills in a missing user or group from <c>other</c>.</summary>
     public FileOwner Or(FileOwner other) => new(User ?? other.User, Group ?? other.Group);
 
@@ -97,10 +89,4 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
 
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_Stat", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Status(string path, [Out] uint[] status);
-
-    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_LStat", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int LinkStatus(string path, [Out] uint[] status);
-
-    [LibraryImport("libc", EntryPoint = "geteuid")]
-    private static partial uint GetEffectiveUser();
 }

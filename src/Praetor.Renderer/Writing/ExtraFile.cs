@@ -12,9 +12,6 @@ namespace Praetor.Renderer.Writing;
 /// </summary>
 internal sealed record ExtraFile(string Name, byte[] Content, UnixFileMode Mode, FileOwner Owner, bool Appends)
 {
-    // Linux follows at most this number of links in one path.
-    private const int LinksMax = 40;
-
     /// <exception cref="TemplateException">An argument is invalid.</exception>
     public static ExtraFile Parse(string[] arguments)
     {
@@ -47,7 +44,7 @@ internal sealed record ExtraFile(string Name, byte[] Content, UnixFileMode Mode,
     /// <exception cref="IOException">The path has a forbidden link, or the file cannot be written.</exception>
     public void Write(Stack<Action> undo)
     {
-        var path = Path.Join(ResolveDirectory(), Path.GetFileName(Name));
+        var path = Path.Join(TrustedLinks.ResolveDirectory(Name), Path.GetFileName(Name));
         if (!Appends)
         {
             DestinationFile.CreateParentDirectory(Path.GetDirectoryName(path) ?? path);
@@ -109,51 +106,6 @@ internal sealed record ExtraFile(string Name, byte[] Content, UnixFileMode Mode,
         // The directory may have been replaced by a link since the write.
         OpenUnlessLink(path).Dispose();
         File.Delete(path);
-    }
-
-    /// <summary>
-    /// Resolves the links in the file's directory, which need not exist. It follows only the links of root and of this
-    /// process's user, because any other user could make this process overwrite a file in any directory.
-    /// </summary>
-    private string ResolveDirectory()
-    {
-        var whole = Path.Combine(Environment.CurrentDirectory, Name);
-        var resolved = "";
-        var rest = new Stack<string>();
-        Enter(Path.GetDirectoryName(whole) ?? whole);
-        for (var links = 0; rest.TryPop(out var part); )
-        {
-            var next = part == ".." ? Path.GetDirectoryName(resolved) ?? resolved : Path.Join(resolved, part);
-            if (new FileInfo(next).LinkTarget is not { } target)
-            {
-                resolved = next;
-            }
-            else if (FileOwner.IsForeignLink(next))
-            {
-                throw new IOException($"{next} is a symbolic link that belongs to another user");
-            }
-            else
-            {
-                Enter(++links <= LinksMax ? target : throw new IOException("too many levels of symbolic links"));
-            }
-        }
-
-        return resolved;
-
-        void Enter(string path)
-        {
-            var root = Path.GetPathRoot(path) ?? "";
-            resolved = root.Length > 0 ? root : resolved;
-            foreach (
-                var name in path[root.Length..]
-                    .Split('/', Path.DirectorySeparatorChar)
-                    .Reverse()
-                    .Where(static it => it is not ("" or "."))
-            )
-            {
-                rest.Push(name);
-            }
-        }
     }
 
     /// <summary>
