@@ -17,6 +17,9 @@ public static class UserInput
 
     private const int BlockBytes = 64 * 1024;
 
+    // After the byte order mark of UTF-16 or UTF-32, StreamReader always turns invalid bytes into this character.
+    private const char Replacement = '\ufffd';
+
     // Without a preamble of its own, StreamReader would switch to a lenient decoder after the byte order mark of UTF-8.
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
@@ -33,7 +36,20 @@ public static class UserInput
         using var reader = Open(new MemoryStream(bytes));
         try
         {
-            return reader.ReadToEnd();
+            var text = reader.ReadToEnd();
+            if (text.Contains(Replacement, StringComparison.Ordinal))
+            {
+                // A strict decoder throws unless the file itself has this character.
+                _ = Encoding
+                    .GetEncoding(
+                        reader.CurrentEncoding.CodePage,
+                        EncoderFallback.ExceptionFallback,
+                        DecoderFallback.ExceptionFallback
+                    )
+                    .GetCharCount(bytes);
+            }
+
+            return text;
         }
         catch (DecoderFallbackException)
         {
@@ -51,6 +67,12 @@ public static class UserInput
             while (await reader.ReadAsync(next, cancellationToken) > 0 && next[0] is not ('\r' or '\n'))
             {
                 CheckSize(line.Length + 1, name, SizeLimits.Files.LineBytes);
+                // The bytes cannot be decoded again, so a real U+FFFD is rejected too. No token or key has one.
+                if (next[0] == Replacement && reader.CurrentEncoding is not UTF8Encoding)
+                {
+                    throw InvalidText(name);
+                }
+
                 line.Append(next[0]);
             }
 

@@ -56,13 +56,18 @@ public sealed class UserFileTests : IDisposable
             );
         }
 
-        var (run, sent) = await RunAsync(line, name, [.. Encoding.UTF8.GetBytes(text), 0xe4, (byte)'\n']);
-        Assert.Equal((true, 0), (run.Exit != 0, sent.Count));
-        Assert.Contains(
-            $"{_directory}/{name}: the text is not valid UTF-8. Save it as UTF-8",
-            run.Error,
-            StringComparison.Ordinal
-        );
+        byte[] latin1 = [.. Encoding.UTF8.GetBytes(text), 0xe4, (byte)'\n'];
+        byte[] halfSurrogatePair = [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(text), 0x00, 0xd8];
+        foreach (var invalid in (byte[][])[latin1, halfSurrogatePair])
+        {
+            var (run, sent) = await RunAsync(line, name, invalid);
+            Assert.Equal((true, 0), (run.Exit != 0, sent.Count));
+            Assert.Contains(
+                $"{_directory}/{name}: the text is not valid UTF-8. Save it as UTF-8",
+                run.Error,
+                StringComparison.Ordinal
+            );
+        }
     }
 
     [Theory]

@@ -11,6 +11,10 @@ public sealed class UserInputTests
     [InlineData("61e4")]
     [InlineData("efbbbf61e462")]
     [InlineData("61c3")]
+    [InlineData("fffe610000d86200")]
+    [InlineData("feff0061dc00")]
+    [InlineData("fffe610062")]
+    [InlineData("fffe000000001100")]
     public async Task Invalid_bytes_are_rejected_also_after_a_byte_order_mark(string hex)
     {
         var bytes = Convert.FromHexString(hex);
@@ -20,6 +24,12 @@ public sealed class UserInputTests
         Assert.Equal("read a.hcl: the text is not valid UTF-8. Save it as UTF-8", rejection.Message);
         await Assert.ThrowsAsync<UserInputException>(() => ReadFirstLineAsync(bytes));
     }
+
+    [Theory]
+    [InlineData("efbfbd")]
+    [InlineData("fffefdff")]
+    public void Replacement_character_in_a_valid_file_is_kept(string hex) =>
+        Assert.Equal("\ufffd", UserInput.ToText(Convert.FromHexString(hex), "a"));
 
     [Fact]
     public void Input_at_the_limit_is_read_and_one_more_byte_is_rejected()
