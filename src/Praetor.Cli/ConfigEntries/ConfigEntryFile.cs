@@ -57,6 +57,14 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
             return (null, $"{repeated}. Keep one value, and put each config entry into a file of its own");
         }
 
+        if (FindSecondKind(tree) is { } second)
+        {
+            return (
+                null,
+                $"At {second.Position}: {second.Key}: set more than once. Put each config entry into a file of its own"
+            );
+        }
+
         if (!ConfigEntryText.TryReadKind(tree, out var kind, out var fault))
         {
             return (null, fault);
@@ -78,6 +86,13 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
             return (null, unwritable.Message);
         }
     }
+
+    /// <summary>A second <c>Kind</c> starts a second config entry, which would be merged into the first.</summary>
+    private static ObjectEntry? FindSecondKind(ObjectNode tree) =>
+        tree
+            .Entries.Where(static it => it.Key.Equals("Kind", StringComparison.OrdinalIgnoreCase))
+            .Where(static (it, earlier) => earlier > 0 || it.IsRepeated)
+            .FirstOrDefault();
 
     /// <summary>
     /// Templates produce <c>Namespace = ""</c> and <c>Partition = ""</c>. Consul's command omits both, because the HTTP

@@ -61,15 +61,21 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, 
 
     private static ExportedEntry ReadOne(ref Utf8JsonReader reader)
     {
+        if (reader.TokenType == JsonTokenType.Null)
+        {
+            throw JsonFormatException.Mismatch("null", GoType);
+        }
+
         JsonRead.ExpectObject(ref reader, GoType);
         var entry = new ExportedEntry(ByteString.Empty, 0, "");
-        var hasValue = false;
+        var fields = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         string? unknown = null;
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
             var name = JsonText.Read(ref reader);
             reader.Read();
-            switch (name?.ToUpperInvariant())
+            var before = entry;
+            switch (name.ToUpperInvariant())
             {
                 case "KEY":
                     entry = entry with { Key = JsonRead.Key(ref reader, "string") };
@@ -79,7 +85,6 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, 
                     break;
                 case "VALUE":
                     entry = entry with { Value = JsonRead.Text(ref reader, "string") };
-                    hasValue = true;
                     break;
                 case "EXPIRES_AT" when reader.TokenType != JsonTokenType.Null:
                     entry = entry with { ExpiresAt = JsonRead.Time(ref reader, "time.Time") };
@@ -90,9 +95,16 @@ internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, 
                     reader.Skip();
                     break;
             }
+
+            if (!fields.Add(name) && entry != before)
+            {
+                throw new JsonFormatException(
+                    $"the entry for the key {entry.Key} sets the field {GoQuote.Quote(name)} more than once, with different values"
+                );
+            }
         }
 
-        if (!hasValue && unknown is not null)
+        if (!fields.Contains("value") && unknown is not null)
         {
             // Importing the entry would erase the key's value.
             throw new JsonFormatException(

@@ -274,7 +274,7 @@ public static class HclTree
             }
 
             var isRepetition = Entries[place].Value with { Position = value.Position } == value;
-            Entries[place] = new ObjectEntry(key, position, value);
+            Entries[place] = new ObjectEntry(key, position, value) { IsRepeated = true };
             if (!isRepetition)
             {
                 FirstReplacement ??= Entries[place];

@@ -28,7 +28,11 @@ public abstract record ValueNode(TextPosition Position)
 }
 
 /// <summary>One member of an object. Keys may repeat; the order is that of the text.</summary>
-public sealed record ObjectEntry(string Key, TextPosition Position, ValueNode Value);
+public sealed record ObjectEntry(string Key, TextPosition Position, ValueNode Value)
+{
+    /// <summary>Whether this member of HCL replaced an earlier one with its key, even one with the same value.</summary>
+    public bool IsRepeated { get; init; }
+}
 
 public sealed record ObjectNode(TextPosition Position, IReadOnlyList<ObjectEntry> Entries) : ValueNode(Position)
 {

@@ -96,6 +96,16 @@ public sealed class UserFileTests : IDisposable
         Intentions + "Sources { Action = 'deny' Action = 'allow' }",
         "Action: set more"
     )]
+    [InlineData(
+        "config write FILE",
+        "a.hcl",
+        Intentions + "Name = 'db' Sources { Name = 'a' }\n" + Intentions + "Name = 'db' Sources { Name = 'b' }",
+        "3:1: Kind: set more than once. Put each"
+    )]
+    [InlineData("config write FILE", "a.hcl", "Kind = 'mesh'\nkind = 'mesh'", "2:1: kind: set more than once")]
+    [InlineData("config write FILE", "a.json", "{'Kind': 'mesh', 'Kind': 'mesh'}", "Kind: set more than once")]
+    [InlineData("kv import @FILE", "a.json", "[{'key': 'a', 'value': '', 'key': 'b'}]", "\"key\" more than once")]
+    [InlineData("kv import @FILE", "a.json", "[null]", "cannot unmarshal null")]
     [InlineData("kv import @FILE", "a.json", "[{'key': 'a', 'vaule': 'MQ=='}]", "the unknown field \"vaule\"")]
     [InlineData(
         "kv import @FILE",
