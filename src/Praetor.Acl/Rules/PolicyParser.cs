@@ -48,9 +48,7 @@ public static class PolicyParser
 
     /// <summary>A comment ends only at a line feed, so it would hide the rules after a carriage return.</summary>
     private static string? ValidateComments(string text) =>
-        text.Split('\n')
-            .SelectMany(static line => line.TrimEnd().Split('\r')[..^1])
-            .Any(static it => it.Contains('#') || it.Contains("//", StringComparison.Ordinal))
+        HclTree.HasCommentPastCarriageReturn(text)
             ? $"{Unreadable}a comment ends with a carriage return, and hides the rules after it. End each line with a line feed"
             : null;
 

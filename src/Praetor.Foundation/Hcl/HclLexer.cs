@@ -30,6 +30,9 @@ internal sealed class HclLexer(string text)
     private int _line = 1;
     private int _lineStart;
 
+    /// <summary>Whether a line comment that was skipped so far has more text after a carriage return.</summary>
+    public bool HasCommentPastCarriageReturn { get; private set; }
+
     private TextPosition Position => new(_line, _at - _lineStart + 1);
 
     private int Current => _at < text.Length ? text[_at] : -1;
@@ -135,10 +138,13 @@ internal sealed class HclLexer(string text)
 
     private void SkipLine()
     {
+        var start = _at;
         while (Current is not (-1 or '\n'))
         {
             _at++;
         }
+
+        HasCommentPastCarriageReturn |= text.AsSpan(start, _at - start).TrimEnd().Contains('\r');
     }
 
     private void SkipBlock()

@@ -21,7 +21,7 @@ public static class HclTree
     /// <param name="error">What is wrong, beginning with line and column; empty otherwise.</param>
     public static bool TryRead(string text, out ObjectNode node, out string error)
     {
-        if (text.TrimStart().StartsWith('{'))
+        if (IsJson(text))
         {
             // The JSON form of HCL allows trailing commas, and ACL policies that Consul has stored can have them.
             return JsonTree.TryRead(text, out node, out error, allowsTrailingCommas: true);
@@ -40,6 +40,24 @@ public static class HclTree
             return false;
         }
     }
+
+    /// <summary>
+    /// Whether a line comment hides text after a carriage return. Only a line feed ends such a comment.
+    /// </summary>
+    /// <param name="text">A text that <see cref="TryRead"/> accepts.</param>
+    public static bool HasCommentPastCarriageReturn(string text)
+    {
+        var lexer = new HclLexer(text);
+        var hasTokens = !IsJson(text);
+        while (hasTokens)
+        {
+            hasTokens = lexer.Next().Kind != HclTokenKind.End;
+        }
+
+        return lexer.HasCommentPastCarriageReturn;
+    }
+
+    private static bool IsJson(string text) => text.AsSpan().TrimStart().StartsWith('{');
 
     private sealed class Reader
     {

@@ -78,6 +78,10 @@ public sealed class PolicyParserTests
     [InlineData("// secrets\rkey 'a' { policy = 'deny' }\r", false)]
     [InlineData("# secrets\r\nkey 'a' { policy = 'deny' }\r\n", true)]
     [InlineData("acl = 'read'\rkey 'a' { policy = 'deny' } # last\r", true)]
+    [InlineData("key 'http://a#b' { policy = 'deny' }\racl = 'read'\r", true)]
+    [InlineData("{'key': {'a#b': {'policy': 'deny'}},\r'acl': 'read'}", true)]
+    [InlineData("/* # */\racl = 'read'", true)]
+    [InlineData("key 'a#b' { policy = 'read' } # c\racl = 'deny'", false)]
     public void Comment_may_not_hide_the_rules_after_a_carriage_return(string text, bool isValid) =>
         Assert.Equal(isValid, PolicyParser.ValidateNew(text.Replace('\'', '"')) is null);
 
