@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Foundation.Text;
 using Praetor.RestClient.Acl;
 
 namespace Praetor.Cli.Kv;
@@ -46,6 +47,19 @@ internal sealed class KvExportCommand()
                         },
                         hasToken: client.Transport.Secret.Length > 0,
                         request => client.Transport.SendAsync(request, cancellationToken)
+                    );
+                }
+
+                // JSON has U+FFFD in place of each invalid byte, so different keys can arrive with one name.
+                if (
+                    entries.Value.CountBy(static it => it.Key).FirstOrDefault(static it => it.Value > 1) is
+                    { Value: > 1 } shared
+                )
+                {
+                    return Fail(
+                        context,
+                        $"Error! {shared.Value} keys are not valid UTF-8 and would all be exported as {GoQuote.Quote(shared.Key.ToString())}. "
+                            + "Rename or delete these keys, or use \"praetor snapshot save\", which keeps their bytes"
                     );
                 }
 

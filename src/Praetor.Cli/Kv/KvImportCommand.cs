@@ -97,7 +97,8 @@ internal sealed class KvImportCommand : ApiCommand
         }
         catch (JsonFormatException wrong)
         {
-            return Fail(context, $"Cannot unmarshal data: {wrong.Message}");
+            var advice = File.Exists(json) ? $". To read the file with this name, pass @{json}" : "";
+            return Fail(context, $"Cannot unmarshal data: {wrong.Message}{advice}");
         }
 
         if (

@@ -7,7 +7,8 @@ namespace Praetor.Cli.Services;
 /// <summary>A service that a command line or a file defines.</summary>
 /// <param name="Id">Empty if the ID is the same as the name.</param>
 /// <param name="Json">The body of the registration request.</param>
-internal sealed record NamedDefinition(string Name, string Id, byte[] Json);
+/// <param name="Path">The file that defines the service. Null for a command line.</param>
+internal sealed record NamedDefinition(string Name, string Id, byte[] Json, string? Path = null);
 
 /// <summary>Finds the service definitions in configuration files, as an agent would read them.</summary>
 internal static class ServiceDefinitionFile
@@ -44,7 +45,10 @@ internal static class ServiceDefinitionFile
             }
 
             definitions.AddRange(
-                services.SelectMany(static it => ListItems(it.Value)).Cast<ObjectNode>().Select(Definition)
+                services
+                    .SelectMany(static it => ListItems(it.Value))
+                    .Cast<ObjectNode>()
+                    .Select(it => Definition(it, file.Path))
             );
         }
 
@@ -70,8 +74,8 @@ internal static class ServiceDefinitionFile
                 + "\"service\" block, or put the file into the agent's configuration directory"
             : Repeated.Validate(new(root.Position, services));
 
-    private static NamedDefinition Definition(ObjectNode node) =>
-        new(ReadText(node, "name"), ReadText(node, "id"), DefinitionJson.Encode(node));
+    private static NamedDefinition Definition(ObjectNode node, string path) =>
+        new(ReadText(node, "name"), ReadText(node, "id"), DefinitionJson.Encode(node), path);
 
     private static string ReadText(ObjectNode node, string key) => node.Find(key) is TextNode text ? text.Text : "";
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Globalization;
+using System.Net;
 using System.Text.Json;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
@@ -116,7 +117,11 @@ internal sealed class ServicesRegisterCommand : ApiCommand
             }
             catch (ApiException failure)
             {
-                return Fail(context, $"Error registering service \"{definition.Name}\": {failure.Message}");
+                var advice =
+                    failure.Status == HttpStatusCode.BadRequest && definition.Path is { } path
+                        ? $". Correct the service in {path}"
+                        : "";
+                return Fail(context, $"Error registering service \"{definition.Name}\": {failure.Message}{advice}");
             }
 
             context.Output.WriteLine($"Registered service: {definition.Name}");
