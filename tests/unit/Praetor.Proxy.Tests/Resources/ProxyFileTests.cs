@@ -1,0 +1,38 @@
+using Praetor.Proxy.Resources;
+using Xunit;
+
+namespace Praetor.Proxy.Tests.Resources;
+
+/// <summary>
+/// The proxy reads certificates, key sets, log formats and response bodies with one method. That method keeps the line
+/// ends, because a response body must not change.
+/// </summary>
+public sealed class ProxyFileTests : IDisposable
+{
+    private readonly string _path = Path.GetTempFileName();
+
+    [Theory]
+    [InlineData("c3a40a", "ä\n")]
+    [InlineData("efbbbfc3a40a", "ä\n")]
+    [InlineData("fffee4000a00", "ä\n")]
+    [InlineData("c3a40d0a", "ä\r\n")]
+    public void File_is_read_in_every_encoding(string hex, string text) => Assert.Equal(text, Read(hex));
+
+    [Theory]
+    [InlineData("e40a")]
+    [InlineData("fffe00d80a00")]
+    public void File_with_invalid_bytes_is_rejected(string hex) =>
+        Assert.Contains(
+            $"{_path}: the text is not valid UTF-8. Save it as UTF-8",
+            Assert.Throws<RejectedResourceException>(() => Read(hex)).Message,
+            StringComparison.Ordinal
+        );
+
+    public void Dispose() => File.Delete(_path);
+
+    private string Read(string hex)
+    {
+        File.WriteAllBytes(_path, Convert.FromHexString(hex));
+        return EnvoyValues.ReadText(new() { Filename = _path });
+    }
+}
