@@ -150,7 +150,7 @@ internal sealed partial class OptionRules
     public static readonly OptionRules CatalogListNodeServices =
         new("CatalogClient.ListNodeServicesAsync", typeof(ListNodeServicesOptions), ["dc", "stale", "consistent", "max_stale", "leader", "index", "wait"]);
     public static readonly OptionRules CatalogListGatewayServices =
-        new("CatalogClient.ListGatewayServicesAsync", null, ["dc", "stale", "consistent", "index", "wait", "max_stale", "leader"]);
+        new("CatalogClient.ListGatewayServicesAsync", null, ["dc", "stale", "consistent", "max_stale", "leader", "index", "wait"]);
     public static readonly OptionRules CatalogDeregisterNode =
         new("CatalogClient.DeregisterNodeAsync", null, ["dc"]);
     public static readonly OptionRules CatalogDeregisterService =
@@ -212,7 +212,7 @@ internal sealed partial class OptionRules
     public static readonly OptionRules HealthListChecks =
         new("HealthClient.ListChecksAsync", typeof(ListChecksOptions), ["dc", "stale", "consistent", "max_stale", "leader", "index", "wait"]);
     public static readonly OptionRules OperatorGetExternalChecks =
-        new("OperatorClient.GetExternalChecksAsync", null, ["dc"]);
+        new("OperatorClient.GetExternalChecksAsync", null, ["dc", "stale", "consistent"]);
     public static readonly OptionRules OperatorSetExternalChecks =
         new("OperatorClient.SetExternalChecksAsync", null, ["dc"]);
     public static readonly OptionRules IntentionsPut =

@@ -1,7 +1,9 @@
 using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
+using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Model.Acl;
 using Praetor.Model.Json;
@@ -12,6 +14,9 @@ namespace Praetor.Http.Acl;
 /// <summary>The steps that the ACL endpoints share.</summary>
 internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
 {
+    /// <summary>Guards a handler whose request body is an object to store.</summary>
+    public ApiHandler Guard(ApiHandler handler) => LargeBodies.Guard(agent, handler, AclAccess.Write, AclResource.Acl);
+
     /// <summary>Decodes the body. If that fails, responds with an error and returns null.</summary>
     /// <param name="exchange">The request.</param>
     /// <param name="failure">The prefix of the error text.</param>

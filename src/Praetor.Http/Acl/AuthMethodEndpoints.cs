@@ -15,9 +15,9 @@ internal sealed class AuthMethodEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Create(agent, "/v1/acl/auth-methods", ["GET"], ListAsync),
-            AclRoute.Writing(agent, "/v1/acl/auth-method", ["PUT"], exchange => SetAsync(exchange, "")),
-            AclRoute.Writing(agent, "/v1/acl/auth-method/", ["GET", "PUT", "DELETE"], ByNameAsync),
+            new("GET /v1/acl/auth-methods", Scope.Namespace, Common.Blocking, ListAsync),
+            new("PUT /v1/acl/auth-method", Scope.Namespace, "dc", _requests.Guard(exchange => SetAsync(exchange, ""))),
+            new("GET PUT DELETE /v1/acl/auth-method/", Scope.Namespace, Common.Blocking, _requests.Guard(ByNameAsync)),
         ];
 
     private ValueTask ListAsync(ApiExchange exchange) =>

@@ -18,8 +18,8 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Create(agent, "/v1/internal/acl/authorize", ["POST"], AuthorizeAsync),
-            AclRoute.Create(agent, "/v1/acl/explain", ["GET"], ExplainAsync) with
+            new("POST /v1/internal/acl/authorize", Scope.Global, "dc", AuthorizeAsync),
+            new("GET /v1/acl/explain", Scope.Namespace, "dc resource access name accessor", ExplainAsync)
             {
                 ConsulPaths = static _ => ["/v1/acl/policy/", "/v1/acl/token/"],
             },

@@ -15,9 +15,9 @@ internal sealed class BindingRuleEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Create(agent, "/v1/acl/binding-rules", ["GET"], ListAsync),
-            AclRoute.Writing(agent, "/v1/acl/binding-rule", ["PUT"], exchange => SetAsync(exchange, "")),
-            AclRoute.Writing(agent, "/v1/acl/binding-rule/", ["GET", "PUT", "DELETE"], ByIdAsync),
+            new("GET /v1/acl/binding-rules", Scope.Namespace, $"{Common.Blocking} authmethod", ListAsync),
+            new("PUT /v1/acl/binding-rule", Scope.Namespace, "dc", _requests.Guard(exchange => SetAsync(exchange, ""))),
+            new("GET PUT DELETE /v1/acl/binding-rule/", Scope.Namespace, Common.Blocking, _requests.Guard(ByIdAsync)),
         ];
 
     private ValueTask ListAsync(ApiExchange exchange) =>

@@ -39,8 +39,8 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
                 AclMethods.OidcCallback,
                 static (OidcCallbackParameters body) => new OidcCallbackRequest { Auth = body }
             ),
-            AclRoute.Create(agent, "/v1/acl/logout", ["POST"], LogoutAsync),
-            AclRoute.Create(agent, "/v1/internal/ui/oidc-auth-methods", ["GET"], ListAsync),
+            new("POST /v1/acl/logout", Scope.Global, "dc", LogoutAsync),
+            new("GET /v1/internal/ui/oidc-auth-methods", Scope.Namespace, Common.Blocking, ListAsync),
         ];
 
     /// <summary>
@@ -54,10 +54,10 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
         where TBody : class, IJsonRecord<TBody>
         where TRequest : AclWrite
         where TReply : IJsonRecord<TReply> =>
-        AclRoute.Create(
-            agent,
-            path,
-            ["POST"],
+        new(
+            $"POST {path}",
+            Scope.Namespace,
+            "dc",
             async exchange =>
             {
                 if (await _requests.BodyAsync<TBody>(exchange, "Failed to decode request body") is { } body)

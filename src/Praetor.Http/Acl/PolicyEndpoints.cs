@@ -13,10 +13,10 @@ internal sealed class PolicyEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Create(agent, "/v1/acl/policies", ["GET"], ListAsync),
-            AclRoute.Writing(agent, "/v1/acl/policy", ["PUT"], exchange => SetAsync(exchange, "")),
-            AclRoute.Writing(agent, "/v1/acl/policy/", ["GET", "PUT", "DELETE"], ByIdAsync),
-            AclRoute.Create(agent, "/v1/acl/policy/name/", ["GET"], ByNameAsync),
+            new("GET /v1/acl/policies", Scope.Namespace, Common.Blocking, ListAsync),
+            new("PUT /v1/acl/policy", Scope.Namespace, "dc", _requests.Guard(exchange => SetAsync(exchange, ""))),
+            new("GET PUT DELETE /v1/acl/policy/", Scope.Namespace, Common.Blocking, _requests.Guard(ByIdAsync)),
+            new("GET /v1/acl/policy/name/", Scope.Namespace, Common.Blocking, ByNameAsync),
         ];
 
     private ValueTask ListAsync(ApiExchange exchange) =>

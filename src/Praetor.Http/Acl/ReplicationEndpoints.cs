@@ -9,7 +9,7 @@ namespace Praetor.Http.Acl;
 /// <summary><c>/v1/acl/replication</c>. It needs no token, so that a health check can ask it.</summary>
 internal sealed class ReplicationEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [AclRoute.Create(agent, "/v1/acl/replication", ["GET"], StatusAsync)];
+    public IEnumerable<Route> Routes => [new("GET /v1/acl/replication", Scope.Global, "dc", StatusAsync)];
 
     private async ValueTask StatusAsync(ApiExchange exchange)
     {

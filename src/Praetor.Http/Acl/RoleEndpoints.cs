@@ -13,10 +13,10 @@ internal sealed class RoleEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Create(agent, "/v1/acl/roles", ["GET"], ListAsync),
-            AclRoute.Writing(agent, "/v1/acl/role", ["PUT"], exchange => SetAsync(exchange, "")),
-            AclRoute.Writing(agent, "/v1/acl/role/", ["GET", "PUT", "DELETE"], ByIdAsync),
-            AclRoute.Create(agent, "/v1/acl/role/name/", ["GET"], ByNameAsync),
+            new("GET /v1/acl/roles", Scope.Namespace, $"{Common.Blocking} policy", ListAsync),
+            new("PUT /v1/acl/role", Scope.Namespace, "dc", _requests.Guard(exchange => SetAsync(exchange, ""))),
+            new("GET PUT DELETE /v1/acl/role/", Scope.Namespace, Common.Blocking, _requests.Guard(ByIdAsync)),
+            new("GET /v1/acl/role/name/", Scope.Namespace, Common.Blocking, ByNameAsync),
         ];
 
     private ValueTask ListAsync(ApiExchange exchange) =>

@@ -16,9 +16,9 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Create(agent, "/v1/acl/templated-policies", ["GET"], ForReaders(ListAsync)),
-            AclRoute.Create(agent, "/v1/acl/templated-policy/name/", ["GET"], ForReaders(ReadAsync)),
-            AclRoute.Create(agent, "/v1/acl/templated-policy/preview/", ["POST"], ForReaders(PreviewAsync)),
+            new("GET /v1/acl/templated-policies", Scope.Namespace, "", ForReaders(ListAsync)),
+            new("GET /v1/acl/templated-policy/name/", Scope.Namespace, "", ForReaders(ReadAsync)),
+            new("POST /v1/acl/templated-policy/preview/", Scope.Namespace, "", ForReaders(PreviewAsync)),
         ];
 
     private ApiHandler ForReaders(ApiHandler handler) =>

@@ -20,11 +20,21 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            AclRoute.Create(agent, "/v1/acl/bootstrap", ["PUT"], BootstrapAsync),
-            AclRoute.Create(agent, "/v1/acl/tokens", ["GET"], ListAsync),
-            AclRoute.Writing(agent, "/v1/acl/token", ["PUT"], CreateAsync),
-            AclRoute.Writing(agent, "/v1/acl/token/", ["GET", "PUT", "DELETE"], ByAccessorAsync),
-            AclRoute.Create(agent, "/v1/acl/token/self", ["GET"], SelfAsync),
+            new("PUT /v1/acl/bootstrap", Scope.Global, "", BootstrapAsync),
+            new(
+                "GET /v1/acl/tokens",
+                Scope.Namespace,
+                $"{Common.Blocking} policy role authmethod servicename",
+                ListAsync
+            ),
+            new("PUT /v1/acl/token", Scope.Namespace, "dc", _requests.Guard(CreateAsync)),
+            new(
+                "GET PUT DELETE /v1/acl/token/",
+                Scope.Namespace,
+                $"{Common.Blocking} expanded",
+                _requests.Guard(ByAccessorAsync)
+            ),
+            new("GET /v1/acl/token/self", Scope.Global, Common.Blocking, SelfAsync),
         ];
 
     private async ValueTask BootstrapAsync(ApiExchange exchange)

@@ -18,37 +18,36 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/checks", ["GET"], ListAsync),
-            new Route(
-                "/v1/agent/check/register",
-                ["PUT"],
+            new("GET /v1/agent/checks", Scope.Namespace, "filter", ListAsync),
+            new(
+                "PUT /v1/agent/check/register",
+                Scope.Namespace,
+                "",
                 LargeBodies.Guard(agent, RegisterAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
             )
             {
                 Admission = Admission.LocalRegistration,
             },
-            new Route("/v1/agent/check/deregister/", ["PUT"], DeregisterAsync) { IsExactName = agent.HasCheck },
-            new Route("/v1/agent/check/pass/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Passing))
+            new("PUT /v1/agent/check/deregister/", Scope.Namespace, "", DeregisterAsync)
             {
-                Admission = Admission.Exempt,
                 IsExactName = agent.HasCheck,
             },
-            new Route("/v1/agent/check/warn/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Warning))
-            {
-                Admission = Admission.Exempt,
-                IsExactName = agent.HasCheck,
-            },
-            new Route("/v1/agent/check/fail/", ["PUT"], exchange => ReportAsync(exchange, HealthStatus.Critical))
-            {
-                Admission = Admission.Exempt,
-                IsExactName = agent.HasCheck,
-            },
-            new Route("/v1/agent/check/update/", ["PUT"], UpdateAsync)
+            CreateReportRoute("PUT /v1/agent/check/pass/", HealthStatus.Passing),
+            CreateReportRoute("PUT /v1/agent/check/warn/", HealthStatus.Warning),
+            CreateReportRoute("PUT /v1/agent/check/fail/", HealthStatus.Critical),
+            new("PUT /v1/agent/check/update/", Scope.DefaultNamespace, "", UpdateAsync)
             {
                 Admission = Admission.Exempt,
                 IsExactName = agent.HasCheck,
             },
         ];
+
+    private Route CreateReportRoute(string call, string status) =>
+        new(call, Scope.Namespace, "note", exchange => ReportAsync(exchange, status))
+        {
+            Admission = Admission.Exempt,
+            IsExactName = agent.HasCheck,
+        };
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {

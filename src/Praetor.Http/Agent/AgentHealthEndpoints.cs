@@ -22,11 +22,11 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/health/service/id/", ["GET"], exchange => ReadAsync(exchange, ByIdAsync))
+            new("GET /v1/agent/health/service/id/", Scope.Namespace, "format", it => ReadAsync(it, ByIdAsync))
             {
                 IsExactName = agent.HasService,
             },
-            new Route("/v1/agent/health/service/name/", ["GET"], exchange => ReadAsync(exchange, ByNameAsync)),
+            new("GET /v1/agent/health/service/name/", Scope.Namespace, "format", it => ReadAsync(it, ByNameAsync)),
         ];
 
     private async ValueTask ReadAsync(ApiExchange exchange, Func<ApiExchange, Authorizer, ValueTask> response)

@@ -15,9 +15,9 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/members", ["GET"], MembersAsync),
-            new Route("/v1/agent/join/", ["PUT"], JoinAsync),
-            new Route("/v1/agent/force-leave/", ["PUT"], ForceLeaveAsync),
+            new("GET /v1/agent/members", Scope.Partition, "filter wan segment", MembersAsync),
+            new("PUT /v1/agent/join/", Scope.Partition, "wan", JoinAsync),
+            new("PUT /v1/agent/force-leave/", Scope.Partition, "prune wan", ForceLeaveAsync),
         ];
 
     private async ValueTask MembersAsync(ApiExchange exchange)

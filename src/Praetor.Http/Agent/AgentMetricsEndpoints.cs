@@ -22,8 +22,8 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/metrics", ["GET"], MetricsAsync) { Admission = Admission.Exempt },
-            new Route("/v1/agent/metrics/stream", ["GET"], StreamAsync),
+            new("GET /v1/agent/metrics", Scope.Global, "format", MetricsAsync) { Admission = Admission.Exempt },
+            new("GET /v1/agent/metrics/stream", Scope.Global, "", StreamAsync),
         ];
 
     private async ValueTask MetricsAsync(ApiExchange exchange)

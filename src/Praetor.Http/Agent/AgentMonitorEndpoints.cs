@@ -16,7 +16,7 @@ internal sealed class AgentMonitorEndpoints(ApiAgent agent)
 
     private readonly AgentPermissions _permissions = new(agent);
 
-    public IEnumerable<Route> Routes => [new Route("/v1/agent/monitor", ["GET"], MonitorAsync)];
+    public IEnumerable<Route> Routes => [new("GET /v1/agent/monitor", Scope.Global, "loglevel logjson", MonitorAsync)];
 
     private async ValueTask MonitorAsync(ApiExchange exchange)
     {

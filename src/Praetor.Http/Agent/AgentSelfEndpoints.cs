@@ -23,13 +23,18 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/self", ["GET"], SelfAsync),
+            new("GET /v1/agent/self", Scope.Global, "grpc-ports", SelfAsync),
             // This read can block at a hanging disk, so it must not occupy the slots that all reads share.
-            new Route("/v1/agent/host", ["GET"], HostAsync) { Admission = Admission.OwnSlots },
-            new Route("/v1/agent/version", ["GET"], VersionAsync),
-            new Route("/v1/agent/maintenance", ["PUT"], IntendedAgent.Only(agent, MaintenanceAsync)),
-            new Route("/v1/agent/reload", ["PUT"], ReloadAsync) { Admission = Admission.Exempt },
-            new Route("/v1/agent/leave", ["PUT"], LeaveAsync),
+            new("GET /v1/agent/host", Scope.Global, "", HostAsync) { Admission = Admission.OwnSlots },
+            new("GET /v1/agent/version", Scope.Global, "", VersionAsync),
+            new(
+                "PUT /v1/agent/maintenance",
+                Scope.Global,
+                "praetor-agent enable reason",
+                IntendedAgent.Only(agent, MaintenanceAsync)
+            ),
+            new("PUT /v1/agent/reload", Scope.Global, "", ReloadAsync) { Admission = Admission.Exempt },
+            new("PUT /v1/agent/leave", Scope.Global, "", LeaveAsync),
         ];
 
     private async ValueTask SelfAsync(ApiExchange exchange)

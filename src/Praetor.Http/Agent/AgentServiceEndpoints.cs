@@ -30,21 +30,32 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/agent/services", ["GET"], ListAsync),
-            new Route("/v1/agent/service/", ["GET"], ReadAsync) { IsExactName = agent.HasService },
-            new Route(
-                "/v1/agent/service/register",
-                ["PUT"],
+            new("GET /v1/agent/services", Scope.Namespace, "filter", ListAsync),
+            new("GET /v1/agent/service/", Scope.Namespace, "hash wait", ReadAsync) { IsExactName = agent.HasService },
+            new(
+                "PUT /v1/agent/service/register",
+                Scope.Namespace,
+                "replace-existing-checks",
                 LargeBodies.Guard(agent, RegisterAsync, AclAccess.Write, AclResource.Service)
             )
             {
                 Admission = Admission.LocalRegistration,
             },
-            new Route("/v1/agent/service/deregister/", ["PUT"], IntendedAgent.Only(agent, DeregisterAsync))
+            new(
+                "PUT /v1/agent/service/deregister/",
+                Scope.Namespace,
+                "praetor-agent",
+                IntendedAgent.Only(agent, DeregisterAsync)
+            )
             {
                 IsExactName = agent.HasService,
             },
-            new Route("/v1/agent/service/maintenance/", ["PUT"], IntendedAgent.Only(agent, MaintenanceAsync))
+            new(
+                "PUT /v1/agent/service/maintenance/",
+                Scope.DefaultNamespace,
+                "praetor-agent enable reason",
+                IntendedAgent.Only(agent, MaintenanceAsync)
+            )
             {
                 IsExactName = agent.HasService,
             },

@@ -19,7 +19,7 @@ internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
     // A secret is a UUID. The limit keeps the file of all tokens small enough to be read at the next start.
     private readonly ApiSettings _limits = settings with { BodySizeMax = 16 * 1024 };
 
-    public IEnumerable<Route> Routes => [new Route("/v1/agent/token/", ["PUT"], SetAsync)];
+    public IEnumerable<Route> Routes => [new("PUT /v1/agent/token/", Scope.Global, "", SetAsync)];
 
     private async ValueTask SetAsync(ApiExchange exchange)
     {

@@ -15,7 +15,12 @@ internal sealed class GossipEndpoints(ApiAgent agent)
     private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/praetor/gossip", ["GET"], SuspectsAsync) { ConsulPaths = static _ => ["/v1/agent/members"] }];
+        [
+            new("GET /v1/praetor/gossip", Scope.Namespace, "", SuspectsAsync)
+            {
+                ConsulPaths = static _ => ["/v1/agent/members"],
+            },
+        ];
 
     private async ValueTask SuspectsAsync(ApiExchange exchange)
     {

@@ -14,7 +14,12 @@ internal sealed class ProxyEndpoints(ApiAgent agent)
     private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/praetor/proxies", ["GET"], ListAsync) { ConsulPaths = static _ => ["/v1/agent/services"] }];
+        [
+            new("GET /v1/praetor/proxies", Scope.Namespace, "", ListAsync)
+            {
+                ConsulPaths = static _ => ["/v1/agent/services"],
+            },
+        ];
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {

@@ -16,9 +16,10 @@ internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/praetor/agent-command",
-                ["PUT"],
+            new(
+                "PUT /v1/praetor/agent-command",
+                Scope.Namespace,
+                "dc",
                 LargeBodies.Guard(agent, SubmitAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
             )
             {

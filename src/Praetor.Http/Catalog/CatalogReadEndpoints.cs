@@ -11,15 +11,28 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/catalog/datacenters", ["GET"], DatacentersAsync),
-            new Route("/v1/catalog/nodes", ["GET"], NodesAsync),
-            new Route("/v1/catalog/services", ["GET"], ServicesAsync),
-            new Route("/v1/catalog/service/", ["GET"], exchange => ServiceNodesAsync(exchange, connect: false)),
-            new Route("/v1/catalog/connect/", ["GET"], exchange => ServiceNodesAsync(exchange, connect: true)),
-            new Route("/v1/catalog/node/", ["GET"], NodeAsync),
-            new Route("/v1/catalog/node-services/", ["GET"], NodeServiceListAsync),
-            new Route("/v1/catalog/gateway-services/", ["GET"], GatewayServicesAsync),
+            new("GET /v1/catalog/datacenters", Scope.Global, "cached", DatacentersAsync),
+            new("GET /v1/catalog/nodes", Scope.Partition, $"{Common.Catalog} near node-meta", NodesAsync),
+            new("GET /v1/catalog/services", Scope.Namespace, $"{Common.Catalog} cached node-meta", ServicesAsync),
+            CreateInstanceRoute("GET /v1/catalog/service/", connect: false),
+            CreateInstanceRoute("GET /v1/catalog/connect/", connect: true),
+            new("GET /v1/catalog/node/", Scope.Namespace, Common.Catalog, NodeAsync),
+            new(
+                "GET /v1/catalog/node-services/",
+                Scope.Namespace,
+                $"{Common.Catalog} merge-central-config",
+                NodeServiceListAsync
+            ),
+            new(
+                "GET /v1/catalog/gateway-services/",
+                Scope.Namespace,
+                $"{Common.Blocking} leader peer",
+                GatewayServicesAsync
+            ),
         ];
+
+    private Route CreateInstanceRoute(string call, bool connect) =>
+        new(call, Scope.Namespace, Common.Instances, exchange => ServiceNodesAsync(exchange, connect));
 
     private async ValueTask DatacentersAsync(ApiExchange exchange)
     {

@@ -19,19 +19,22 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/catalog/register",
-                ["PUT"],
+            new(
+                "PUT /v1/catalog/register",
+                Scope.Namespace,
+                "",
                 LargeBodies.Guard(agent, RegisterAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
             ),
-            new Route(
-                "/v1/catalog/deregister",
-                ["PUT"],
+            new(
+                "PUT /v1/catalog/deregister",
+                Scope.Namespace,
+                "",
                 LargeBodies.Guard(agent, DeregisterAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
             ),
-            new Route(
-                "/v1/internal/service-virtual-ip",
-                ["PUT"],
+            new(
+                "PUT /v1/internal/service-virtual-ip",
+                Scope.Namespace,
+                "",
                 LargeBodies.Guard(agent, AssignAddressesAsync, AclAccess.Write, AclResource.Mesh)
             ),
         ];

@@ -27,25 +27,21 @@ internal sealed class HealthEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/health/node/", ["GET"], NodeAsync),
-            new Route("/v1/health/checks/", ["GET"], ServiceChecksAsync),
-            new Route("/v1/health/state/", ["GET"], StateAsync),
-            new Route(
-                "/v1/health/service/",
-                ["GET"],
-                exchange => ServiceAsync(exchange, connect: false, ingress: false)
-            ),
-            new Route(
-                "/v1/health/connect/",
-                ["GET"],
-                exchange => ServiceAsync(exchange, connect: true, ingress: false)
-            ),
-            new Route(
-                "/v1/health/ingress/",
-                ["GET"],
-                exchange => ServiceAsync(exchange, connect: false, ingress: true)
-            ),
+            new("GET /v1/health/node/", Scope.Namespace, Common.Catalog, NodeAsync),
+            new("GET /v1/health/checks/", Scope.Namespace, $"{Common.Catalog} near node-meta", ServiceChecksAsync),
+            new("GET /v1/health/state/", Scope.Namespace, $"{Common.Catalog} near node-meta", StateAsync),
+            CreateInstanceRoute("GET /v1/health/service/", connect: false, ingress: false),
+            CreateInstanceRoute("GET /v1/health/connect/", connect: true, ingress: false),
+            CreateInstanceRoute("GET /v1/health/ingress/", connect: false, ingress: true),
         ];
+
+    private Route CreateInstanceRoute(string call, bool connect, bool ingress) =>
+        new(
+            call,
+            Scope.Namespace,
+            $"{Common.Instances} passing sameness-group",
+            it => ServiceAsync(it, connect, ingress)
+        );
 
     private ValueTask NodeAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty

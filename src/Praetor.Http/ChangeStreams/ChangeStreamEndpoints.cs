@@ -18,7 +18,7 @@ internal sealed class ChangeStreamEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/watch", ["GET"], StreamChangesAsync)
+            new("GET /v1/praetor/watch", Scope.Namespace, "dc prefix service cursor", StreamChangesAsync)
             {
                 Admission = Admission.Watch,
                 ConsulPaths = static query => [query.Has("prefix") ? "/v1/kv/" : "/v1/health/service/"],

@@ -30,13 +30,20 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/config", ["PUT"], LargeBodies.Guard(agent, ApplyAsync, AclAccess.Write, Written)),
-            new Route(
-                "/v1/config/",
-                ["GET", "DELETE"],
+            new(
+                "PUT /v1/config",
+                Scope.DefaultNamespace,
+                "dc cas",
+                LargeBodies.Guard(agent, ApplyAsync, AclAccess.Write, Written)
+            ),
+            new(
+                "GET DELETE /v1/config/",
+                Scope.Namespace,
+                $"{Common.Blocking} filter cas",
                 exchange => HttpMethods.IsGet(exchange.Method) ? ReadAsync(exchange) : DeleteAsync(exchange)
             )
             {
+                ScopeByMethod = new() { ["DELETE"] = Scope.DefaultNamespace },
                 // A slash before the name is a client's mistake in joining the path.
                 IsExactName = static rest => rest.Split('/', 2) is [not ("" or "." or ".."), [not '/', ..]],
             },

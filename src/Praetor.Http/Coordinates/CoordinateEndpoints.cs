@@ -15,12 +15,13 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/coordinate/datacenters", ["GET"], UnlessDisabled(DatacentersAsync)),
-            new Route("/v1/coordinate/nodes", ["GET"], UnlessDisabled(NodesAsync)),
-            new Route("/v1/coordinate/node/", ["GET"], UnlessDisabled(NodeAsync)),
-            new Route(
-                "/v1/coordinate/update",
-                ["PUT"],
+            new("GET /v1/coordinate/datacenters", Scope.Global, "", UnlessDisabled(DatacentersAsync)),
+            new("GET /v1/coordinate/nodes", Scope.Partition, $"{Common.Blocking} segment", UnlessDisabled(NodesAsync)),
+            new("GET /v1/coordinate/node/", Scope.Partition, $"{Common.Blocking} segment", UnlessDisabled(NodeAsync)),
+            new(
+                "PUT /v1/coordinate/update",
+                Scope.Namespace,
+                "dc",
                 UnlessDisabled(LargeBodies.Guard(agent, UpdateAsync, AclAccess.Write, AclResource.Node))
             ),
         ];

@@ -17,7 +17,7 @@ internal sealed class ClusterStatusEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/status", ["GET"], ReadAsync)
+            new("GET /v1/praetor/status", Scope.Namespace, "format", ReadAsync)
             {
                 Admission = Admission.Exempt,
                 ConsulPaths = static _ =>

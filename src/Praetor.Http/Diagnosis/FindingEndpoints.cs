@@ -15,8 +15,11 @@ internal sealed class FindingEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/findings", ["GET"], ListAsync) { ConsulPaths = static _ => ["/v1/health/state/"] },
-            new Route("/v1/praetor/findings/dismiss", ["PUT"], DismissAsync),
+            new("GET /v1/praetor/findings", Scope.Namespace, "dc stale", ListAsync)
+            {
+                ConsulPaths = static _ => ["/v1/health/state/"],
+            },
+            new("PUT /v1/praetor/findings/dismiss", Scope.Namespace, "dc id", DismissAsync),
         ];
 
     private async ValueTask ListAsync(ApiExchange exchange)

@@ -17,8 +17,11 @@ internal sealed class LoadEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/load/agent", ["GET"], OwnAsync) { ConsulPaths = static _ => ["/v1/agent/metrics"] },
-            new Route("/v1/praetor/load/leader", ["GET"], LeaderAsync)
+            new("GET /v1/praetor/load/agent", Scope.Namespace, "", OwnAsync)
+            {
+                ConsulPaths = static _ => ["/v1/agent/metrics"],
+            },
+            new("GET /v1/praetor/load/leader", Scope.Namespace, "dc", LeaderAsync)
             {
                 ConsulPaths = static _ => ["/v1/agent/metrics"],
             },

@@ -18,7 +18,10 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
     private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/event/fire/", ["PUT"], FireAsync), new Route("/v1/event/list", ["GET"], ListAsync)];
+        [
+            new("PUT /v1/event/fire/", Scope.Global, "dc node service tag", FireAsync),
+            new("GET /v1/event/list", Scope.Global, "index wait name", ListAsync),
+        ];
 
     private async ValueTask FireAsync(ApiExchange exchange)
     {

@@ -22,9 +22,10 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/agent/connect/authorize",
-                ["POST"],
+            new(
+                "POST /v1/agent/connect/authorize",
+                Scope.Namespace,
+                "",
                 LargeBodies.Guard(agent, AuthorizeAsync, AclAccess.Write, AclResource.Service)
             ),
         ];

@@ -20,17 +20,31 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/connect/intentions",
-                ["GET", "POST"],
+            new(
+                "GET POST /v1/connect/intentions",
+                Scope.Namespace,
+                $"{Common.Blocking} filter",
                 Guarded(it =>
                     HttpMethods.IsGet(it.Method) ? ListAsync(it) : WriteByIdAsync(it, IntentionRequest.Create)
                 )
             ),
-            new Route("/v1/connect/intentions/match", ["GET"], MatchAsync),
-            new Route("/v1/connect/intentions/check", ["GET"], CheckAsync),
-            new Route("/v1/connect/intentions/exact", ["GET", "PUT", "DELETE"], Guarded(ExactAsync)),
-            new Route("/v1/connect/intentions/", ["GET", "PUT", "DELETE"], Guarded(ByIdAsync)),
+            new("GET /v1/connect/intentions/match", Scope.Namespace, $"{Common.Blocking} cached by name", MatchAsync),
+            new(
+                "GET /v1/connect/intentions/check",
+                Scope.Namespace,
+                $"{Common.Read} source destination source-type",
+                CheckAsync
+            ),
+            new(
+                "GET PUT DELETE /v1/connect/intentions/exact",
+                Scope.Namespace,
+                $"{Common.Read} source destination",
+                Guarded(ExactAsync)
+            ),
+            new("GET PUT DELETE /v1/connect/intentions/", Scope.Namespace, Common.Read, Guarded(ByIdAsync))
+            {
+                ScopeByMethod = new() { ["GET"] = Scope.Global, ["DELETE"] = Scope.DefaultNamespace },
+            },
         ];
 
     private ApiHandler Guarded(ApiHandler response) =>

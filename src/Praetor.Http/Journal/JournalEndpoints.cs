@@ -18,15 +18,24 @@ internal sealed class JournalEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/journal", ["GET"], ListAsync) { ConsulPaths = ListConsulPaths },
-            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync)
+            new(
+                "GET /v1/praetor/journal",
+                Scope.Namespace,
+                $"{Common.Read} kind name prefix node service since failing limit before values",
+                ListAsync
+            )
+            {
+                ConsulPaths = ListConsulPaths,
+            },
+            new("DELETE /v1/praetor/journal/kv/", Scope.Namespace, "dc recurse", PurgeAsync)
             {
                 ConsulPaths = static _ => ["/v1/kv/"],
                 IsExactName = static key => !key.StartsWith('/'),
             },
-            new Route(
-                "/v1/praetor/journal/prefixes",
-                ["GET", "PUT"],
+            new(
+                "GET PUT /v1/praetor/journal/prefixes",
+                Scope.Namespace,
+                Common.Read,
                 LargeBodies.Guard(agent, PrefixesAsync, AclAccess.Write, AclResource.Operator)
             )
             {

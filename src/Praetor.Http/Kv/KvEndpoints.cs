@@ -15,7 +15,17 @@ namespace Praetor.Http.Kv;
 internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/kv/", ["GET", "PUT", "DELETE"], HandleAsync) { Admission = Admission.Kv }];
+        [
+            new(
+                "GET PUT DELETE /v1/kv/",
+                Scope.Namespace,
+                $"{Common.Blocking} recurse keys separator raw flags cas acquire release ttl expires-at",
+                HandleAsync
+            )
+            {
+                Admission = Admission.Kv,
+            },
+        ];
 
     /// <summary>As in Consul, conflicting read options also fail a write.</summary>
     private ValueTask HandleAsync(ApiExchange exchange) =>

@@ -15,12 +15,13 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/connect/ca/configuration",
-                ["GET", "PUT"],
+            new(
+                "GET PUT /v1/connect/ca/configuration",
+                Scope.Global,
+                Common.Read,
                 LargeBodies.Guard(agent, RespondAsync, AclAccess.Write, AclResource.Operator)
             ),
-            new Route("/v1/praetor/ca/rotate", ["PUT"], RotateAsync)
+            new("PUT /v1/praetor/ca/rotate", Scope.Namespace, "dc root", RotateAsync)
             {
                 ConsulPaths = static _ => ["/v1/connect/ca/configuration"],
             },

@@ -14,8 +14,8 @@ internal sealed class CARootEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/connect/ca/roots", ["GET"], FromServersAsync),
-            new Route("/v1/agent/connect/ca/roots", ["GET"], FromCacheAsync),
+            new("GET /v1/connect/ca/roots", Scope.Global, $"{Common.Blocking} cached pem", FromServersAsync),
+            new("GET /v1/agent/connect/ca/roots", Scope.Global, "dc index wait", FromCacheAsync),
         ];
 
     private ValueTask FromServersAsync(ApiExchange exchange)

@@ -16,9 +16,10 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent age
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/discovery-chain/",
-                ["GET", "POST"],
+            new(
+                "GET POST /v1/discovery-chain/",
+                Scope.Namespace,
+                $"{Common.Blocking} cached compile-dc",
                 LargeBodies.Guard(agent, ChainAsync, AclAccess.Read, AclResource.Service)
             ),
         ];

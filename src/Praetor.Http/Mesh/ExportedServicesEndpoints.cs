@@ -13,7 +13,8 @@ namespace Praetor.Http.Mesh;
 /// <summary>The services that peers may use: <c>/v1/exported-services</c>.</summary>
 internal sealed class ExportedServicesEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/exported-services", ["GET"], ReadAsync)];
+    public IEnumerable<Route> Routes =>
+        [new("GET /v1/exported-services", Scope.Namespace, $"{Common.Blocking} filter", ReadAsync)];
 
     /// <summary>
     /// A blocking query returns when the config entry changes, but not when a new service matches its wildcard.

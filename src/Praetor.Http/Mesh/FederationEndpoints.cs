@@ -14,9 +14,9 @@ internal sealed class FederationEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/internal/federation-states", ["GET"], ListAsync),
-            new Route("/v1/internal/federation-states/mesh-gateways", ["GET"], GatewaysAsync),
-            new Route("/v1/internal/federation-state/", ["GET"], ReadAsync),
+            new("GET /v1/internal/federation-states", Scope.Global, Common.Blocking, ListAsync),
+            new("GET /v1/internal/federation-states/mesh-gateways", Scope.Global, Common.Blocking, GatewaysAsync),
+            new("GET /v1/internal/federation-state/", Scope.Global, Common.Blocking, ReadAsync),
         ];
 
     private ValueTask ListAsync(ApiExchange exchange) =>

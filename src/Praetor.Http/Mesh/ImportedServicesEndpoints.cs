@@ -9,7 +9,7 @@ namespace Praetor.Http.Mesh;
 /// <summary>The services that peers export to this cluster: <c>/v1/imported-services</c>.</summary>
 internal sealed class ImportedServicesEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/imported-services", ["GET"], ReadAsync)];
+    public IEnumerable<Route> Routes => [new("GET /v1/imported-services", Scope.Namespace, Common.Blocking, ReadAsync)];
 
     /// <summary>Calls a method that Consul 1.16 has too, so that the endpoint works with its servers.</summary>
     private ValueTask ReadAsync(ApiExchange exchange) =>

@@ -12,7 +12,8 @@ namespace Praetor.Http.Mesh;
 /// </summary>
 internal sealed class LeafEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/agent/connect/ca/leaf/", ["GET"], LeafAsync)];
+    public IEnumerable<Route> Routes =>
+        [new("GET /v1/agent/connect/ca/leaf/", Scope.Namespace, "index wait", LeafAsync)];
 
     private async ValueTask LeafAsync(ApiExchange exchange)
     {

@@ -33,19 +33,19 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/mesh/explain", ["GET"], ExplainAsync)
+            new("GET /v1/praetor/mesh/explain", Scope.Namespace, "dc source destination", ExplainAsync)
             {
                 ConsulPaths = static _ => ["/v1/connect/intentions/", "/v1/discovery-chain/", "/v1/health/service/"],
             },
-            new Route("/v1/praetor/mesh/proxies", ["GET"], ProxiesAsync)
+            new("GET /v1/praetor/mesh/proxies", Scope.Namespace, "dc", ProxiesAsync)
             {
                 ConsulPaths = static _ => ["/v1/health/connect/"],
             },
-            new Route("/v1/praetor/mesh/topology", ["GET"], TopologyAsync)
+            new("GET /v1/praetor/mesh/topology", Scope.Namespace, "dc", TopologyAsync)
             {
                 ConsulPaths = static _ => ["/v1/connect/intentions/", "/v1/discovery-chain/", "/v1/health/service/"],
             },
-            new Route("/v1/praetor/mesh/traffic", ["GET"], ServiceTrafficAsync)
+            new("GET /v1/praetor/mesh/traffic", Scope.Namespace, "dc service source subset", ServiceTrafficAsync)
             {
                 ConsulPaths = static _ => ["/v1/connect/intentions/", "/v1/discovery-chain/", "/v1/health/service/"],
             },

@@ -28,13 +28,14 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/operator/autopilot/configuration",
-                ["GET", "PUT"],
+            new(
+                "GET PUT /v1/operator/autopilot/configuration",
+                Scope.Global,
+                $"{Common.Read} cas",
                 LargeBodies.Guard(agent, ConfigurationAsync, AclAccess.Write, AclResource.Operator)
             ),
-            new Route("/v1/operator/autopilot/health", ["GET"], HealthAsync),
-            new Route("/v1/operator/autopilot/state", ["GET"], StateAsync),
+            new("GET /v1/operator/autopilot/health", Scope.Global, "dc", HealthAsync),
+            new("GET /v1/operator/autopilot/state", Scope.Global, "dc", StateAsync),
         ];
 
     private ValueTask ConfigurationAsync(ApiExchange exchange) =>

@@ -12,9 +12,9 @@ internal sealed class ClusterVersionEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/cluster-version", ["GET"], ReadAsync),
-            new Route("/v1/praetor/cluster-version/hold", ["PUT"], HoldAsync),
-            new Route("/v1/praetor/cluster-version/release", ["PUT"], exchange => ChangeAsync(exchange, held: null)),
+            new("GET /v1/praetor/cluster-version", Scope.Namespace, "dc", ReadAsync),
+            new("PUT /v1/praetor/cluster-version/hold", Scope.Namespace, "dc version", HoldAsync),
+            new("PUT /v1/praetor/cluster-version/release", Scope.Namespace, "dc", it => ChangeAsync(it, held: null)),
         ];
 
     private async ValueTask ReadAsync(ApiExchange exchange)

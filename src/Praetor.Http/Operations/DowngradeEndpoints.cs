@@ -14,7 +14,7 @@ internal sealed class DowngradeEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/downgrade-check", ["GET"], ReadAsync)
+            new("GET /v1/praetor/downgrade-check", Scope.Namespace, $"{Common.Read} consul", ReadAsync)
             {
                 ConsulPaths = static _ => ["/v1/kv/", "/v1/config/", "/v1/catalog/service/"],
             },

@@ -19,7 +19,7 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
     private const long RelayFactorMax = 5;
 
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/operator/keyring", ["GET", "POST", "PUT", "DELETE"], OperateAsync)];
+        [new("GET POST PUT DELETE /v1/operator/keyring", Scope.Global, "relay-factor local-only", OperateAsync)];
 
     private async ValueTask OperateAsync(ApiExchange exchange)
     {

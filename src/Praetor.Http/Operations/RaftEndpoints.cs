@@ -11,9 +11,9 @@ internal sealed class RaftEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/operator/raft/configuration", ["GET"], ConfigurationAsync),
-            new Route("/v1/operator/raft/transfer-leader", ["POST"], TransferLeaderAsync),
-            new Route("/v1/operator/raft/peer", ["DELETE"], RemovePeerAsync),
+            new("GET /v1/operator/raft/configuration", Scope.Global, Common.Read, ConfigurationAsync),
+            new("POST /v1/operator/raft/transfer-leader", Scope.Global, "dc id", TransferLeaderAsync),
+            new("DELETE /v1/operator/raft/peer", Scope.Global, "dc id address", RemovePeerAsync),
         ];
 
     private ValueTask ConfigurationAsync(ApiExchange exchange) =>

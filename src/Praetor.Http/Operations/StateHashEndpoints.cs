@@ -10,7 +10,7 @@ namespace Praetor.Http.Operations;
 internal sealed class StateHashEndpoints(ApiAgent agent)
 {
     // It writes an entry to the log, so it is no GET.
-    public IEnumerable<Route> Routes => [new Route("/v1/praetor/state-hash", ["PUT"], CompareAsync)];
+    public IEnumerable<Route> Routes => [new("PUT /v1/praetor/state-hash", Scope.Namespace, "dc", CompareAsync)];
 
     private async ValueTask CompareAsync(ApiExchange exchange)
     {

@@ -10,8 +10,8 @@ internal sealed class StatusEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/status/leader", ["GET"], LeaderAsync) { Admission = Admission.Probe },
-            new Route("/v1/status/peers", ["GET"], PeersAsync) { Admission = Admission.Probe },
+            new("GET /v1/status/leader", Scope.Global, "dc", LeaderAsync) { Admission = Admission.Probe },
+            new("GET /v1/status/peers", Scope.Global, "dc", PeersAsync) { Admission = Admission.Probe },
         ];
 
     private ValueTask LeaderAsync(ApiExchange exchange) =>

@@ -8,7 +8,8 @@ namespace Praetor.Http.Operations;
 /// <summary>How many services and nodes there are: <c>/v1/operator/usage</c>.</summary>
 internal sealed class UsageEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/operator/usage", ["GET"], UsageAsync)];
+    public IEnumerable<Route> Routes =>
+        [new("GET /v1/operator/usage", Scope.Namespace, $"{Common.Blocking} global", UsageAsync)];
 
     private ValueTask UsageAsync(ApiExchange exchange) =>
         Reads.ReadAsync(

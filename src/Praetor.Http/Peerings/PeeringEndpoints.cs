@@ -16,10 +16,15 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/peering/token", ["POST"], OnlyLocal(WithBody(GenerateTokenAsync))),
-            new Route("/v1/peering/establish", ["POST"], OnlyLocal(WithBody(EstablishAsync))),
-            new Route("/v1/peering/", ["GET", "DELETE"], OnlyLocal(OneAsync)),
-            new Route("/v1/peerings", ["GET"], OnlyLocal(ListAsync)),
+            new("POST /v1/peering/token", Scope.Partition, "", OnlyLocal(WithBody(GenerateTokenAsync))),
+            new("POST /v1/peering/establish", Scope.Global, "", OnlyLocal(WithBody(EstablishAsync))),
+            new(
+                "GET DELETE /v1/peering/",
+                Scope.Partition,
+                "stale consistent max_stale index wait",
+                OnlyLocal(OneAsync)
+            ),
+            new("GET /v1/peerings", Scope.Partition, "stale consistent max_stale index wait", OnlyLocal(ListAsync)),
         ];
 
     /// <summary>The calls for peerings have no datacenter, so the servers cannot forward them.</summary>

@@ -20,9 +20,10 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
 
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/query",
-                ["GET", "POST"],
+            new(
+                "GET POST /v1/query",
+                Scope.Global,
+                Common.Blocking,
                 LargeBodies.Guard(
                     agent,
                     exchange => HttpMethods.IsGet(exchange.Method) ? ListAsync(exchange) : CreateAsync(exchange),
@@ -30,7 +31,12 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                     AclResource.Query
                 )
             ),
-            new Route("/v1/query/", [], LargeBodies.Guard(agent, OneAsync, AclAccess.Write, AclResource.Query)),
+            new(
+                "/v1/query/",
+                Scope.Global,
+                $"{Common.Blocking} cached near limit connect",
+                LargeBodies.Guard(agent, OneAsync, AclAccess.Write, AclResource.Query)
+            ),
         ];
 
     /// <summary>The action is matched as a suffix, because a query's name may contain slashes.</summary>

@@ -36,7 +36,8 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
 
     private readonly AgentPermissions _permissions = new(agent);
 
-    public IEnumerable<Route> Routes => [new Route("/debug/pprof/", [], RespondAsync) { IsForDebuggers = true }];
+    public IEnumerable<Route> Routes =>
+        [new("/debug/pprof/", Scope.Global, "seconds debug", RespondAsync) { IsForDebuggers = true }];
 
     private async ValueTask RespondAsync(ApiExchange exchange)
     {

@@ -19,7 +19,7 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/readers", ["GET"], ListAsync)
+            new("GET /v1/praetor/readers", Scope.Namespace, "key service", ListAsync)
             {
                 ConsulPaths = static query => [query.Has("key") ? "/v1/kv/" : "/v1/health/service/"],
             },

@@ -6,8 +6,7 @@ namespace Praetor.Http.Routing;
 
 /// <summary>
 /// Finds the route of a path: an exact pattern first, then the longest one that ends in a slash and begins the path.
-/// <c>HttpApi.BuildRoutes</c> lists the routes. <c>Route.Admission.cs</c> and <c>EnterpriseInput</c> have rules for single
-/// paths.
+/// <c>HttpApi.BuildRoutes</c> lists the routes.
 /// </summary>
 internal sealed class RouteTable
 {

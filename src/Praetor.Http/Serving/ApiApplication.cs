@@ -290,7 +290,7 @@ internal sealed partial class ApiApplication(
         }
 
         settings.Audit?.Begin(exchange);
-        if (EnterpriseInput.Find(exchange, route.Pattern) is { } rejection)
+        if (route.ValidateScope(exchange) is { } rejection)
         {
             return exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, rejection);
         }

@@ -77,7 +77,6 @@ public static class HttpApi
             new AgentHealthEndpoints(agent).Routes,
             new AgentSelfEndpoints(agent).Routes,
             new AgentTokenEndpoints(settings, agent).Routes,
-            new AuthorizationEndpoints(agent).Routes,
             new AgentMonitorEndpoints(agent).Routes,
             new AgentMetricsEndpoints(agent).Routes,
             new LoadEndpoints(agent).Routes,
@@ -98,7 +97,7 @@ public static class HttpApi
             new ProfileEndpoints(agent).Routes,
             new GossipEndpoints(agent).Routes,
             new UiCatalogEndpoints(agent).Routes,
-            .. AclRoutes(settings, agent),
+            AclRoutes(settings, agent).SelectMany(static it => it).Select(it => AclRoute.RequireAcls(agent, it)),
             .. MeshRoutes(settings, agent),
             readers.Routes,
         ];
@@ -114,6 +113,7 @@ public static class HttpApi
             new BindingRuleEndpoints(settings, agent).Routes,
             new LoginEndpoints(settings, agent).Routes,
             new TemplateEndpoints(settings, agent).Routes,
+            new AuthorizationEndpoints(agent).Routes,
             new ReplicationEndpoints(agent).Routes,
         ];
 

@@ -20,19 +20,26 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/session/create",
-                ["PUT"],
+            new(
+                "PUT /v1/session/create",
+                Scope.Namespace,
+                "dc",
                 LargeBodies.Guard(agent, CreateAsync, AclAccess.Write, AclResource.Session)
             )
             {
                 Admission = Admission.Session,
             },
-            new Route("/v1/session/destroy/", ["PUT"], DestroyAsync) { Admission = Admission.SessionUpkeep },
-            new Route("/v1/session/renew/", ["PUT"], RenewAsync) { Admission = Admission.SessionUpkeep },
-            new Route("/v1/session/info/", ["GET"], InfoAsync) { Admission = Admission.SessionRead },
-            new Route("/v1/session/node/", ["GET"], NodeAsync) { Admission = Admission.Session },
-            new Route("/v1/session/list", ["GET"], ListAsync) { Admission = Admission.Session },
+            new("PUT /v1/session/destroy/", Scope.Namespace, "dc", DestroyAsync)
+            {
+                Admission = Admission.SessionUpkeep,
+            },
+            new("PUT /v1/session/renew/", Scope.Namespace, "dc", RenewAsync) { Admission = Admission.SessionUpkeep },
+            new("GET /v1/session/info/", Scope.Namespace, Common.Blocking, InfoAsync)
+            {
+                Admission = Admission.SessionRead,
+            },
+            new("GET /v1/session/node/", Scope.Namespace, Common.Blocking, NodeAsync) { Admission = Admission.Session },
+            new("GET /v1/session/list", Scope.Namespace, Common.Blocking, ListAsync) { Admission = Admission.Session },
         ];
 
     private async ValueTask CreateAsync(ApiExchange exchange)

@@ -14,9 +14,10 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/praetor/backup-plan",
-                ["GET", "PUT"],
+            new(
+                "GET PUT /v1/praetor/backup-plan",
+                Scope.Namespace,
+                Common.Read,
                 exchange =>
                     exchange.Method == "PUT"
                         ? SetAsync<StoredBackupPlan>(exchange, static it => it.Fault(), StoreAsync)
@@ -25,17 +26,18 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             {
                 ConsulPaths = static _ => ["/v1/snapshot"],
             },
-            new Route("/v1/praetor/backup-plan/pause", ["PUT", "DELETE"], SetPausedAsync)
+            new("PUT DELETE /v1/praetor/backup-plan/pause", Scope.Namespace, "dc", SetPausedAsync)
             {
                 ConsulPaths = static _ => ["/v1/snapshot"],
             },
-            new Route("/v1/praetor/backup-plan/recovery-key", ["PUT"], SetRecoveryKeyAsync)
+            new("PUT /v1/praetor/backup-plan/recovery-key", Scope.Namespace, "dc public-key", SetRecoveryKeyAsync)
             {
                 ConsulPaths = static _ => ["/v1/snapshot"],
             },
-            new Route(
-                "/v1/praetor/external-checks",
-                ["GET", "PUT"],
+            new(
+                "GET PUT /v1/praetor/external-checks",
+                Scope.Namespace,
+                Common.Read,
                 exchange =>
                     exchange.Method == "PUT"
                         ? SetAsync<ExternalCheckSetting>(exchange, static it => it.Fault(), StoreAsync)

@@ -13,7 +13,7 @@ namespace Praetor.Http.Snapshots;
 internal sealed class SnapshotEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/snapshot", ["GET", "PUT"], RespondAsync) { Admission = Admission.Exempt }];
+        [new("GET PUT /v1/snapshot", Scope.Global, "dc stale force", RespondAsync) { Admission = Admission.Exempt }];
 
     private ValueTask RespondAsync(ApiExchange exchange)
     {

@@ -21,9 +21,10 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
     public IEnumerable<Route> Routes =>
         [
             // A small transaction can read a large tree.
-            new Route(
-                "/v1/txn",
-                ["PUT"],
+            new(
+                "PUT /v1/txn",
+                Scope.DefaultNamespace,
+                Common.Read,
                 LargeBodies.Guard(
                     agent,
                     ApplyAsync,
@@ -75,11 +76,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (
-            sent.Any(static it =>
-                EnterpriseInput.IsForeign(it.KV?.Namespace) || EnterpriseInput.IsForeign(it.KV?.Partition)
-            )
-        )
+        if (sent.Any(static it => Route.IsForeign(it.KV?.Namespace) || Route.IsForeign(it.KV?.Partition)))
         {
             await exchange.RespondBadRequestAsync(
                 "Namespaces and partitions are a Consul Enterprise feature. Omit Namespace and "

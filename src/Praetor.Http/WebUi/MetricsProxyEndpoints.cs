@@ -21,7 +21,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
     private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
-        [new Route("/v1/internal/ui/metrics-proxy/", ["GET"], ProxyAsync) { IgnoresTokenParameter = true }];
+        [new("GET /v1/internal/ui/metrics-proxy/", Scope.Global, "", ProxyAsync) { IgnoresTokenParameter = true }];
 
     private async ValueTask ProxyAsync(ApiExchange exchange)
     {

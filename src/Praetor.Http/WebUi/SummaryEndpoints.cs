@@ -17,11 +17,14 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/praetor/summary", ["GET"], SummaryAsync)
+            new("GET /v1/praetor/summary", Scope.Namespace, $"{Common.Blocking} services nodes search", SummaryAsync)
             {
                 ConsulPaths = static _ => ["/v1/catalog/nodes", "/v1/catalog/services", "/v1/health/state/"],
             },
-            new Route("/v1/praetor/keys", ["GET"], KeysAsync) { ConsulPaths = static _ => ["/v1/kv/"] },
+            new("GET /v1/praetor/keys", Scope.Namespace, $"{Common.Blocking} locked contains", KeysAsync)
+            {
+                ConsulPaths = static _ => ["/v1/kv/"],
+            },
         ];
 
     private async ValueTask SummaryAsync(ApiExchange exchange)

@@ -17,8 +17,8 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/internal/ui/service-topology/", ["GET"], TopologyAsync),
-            new Route("/v1/internal/ui/gateway-intentions/", ["GET"], IntentionsAsync),
+            new("GET /v1/internal/ui/service-topology/", Scope.Namespace, $"{Common.Blocking} kind", TopologyAsync),
+            new("GET /v1/internal/ui/gateway-intentions/", Scope.Namespace, Common.Blocking, IntentionsAsync),
         ];
 
     private ValueTask TopologyAsync(ApiExchange exchange)

@@ -18,12 +18,17 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
 
     public IEnumerable<Route> Routes =>
         [
-            new Route("/v1/internal/ui/nodes", ["GET"], NodesAsync),
-            new Route("/v1/internal/ui/node/", ["GET"], NodeAsync),
-            new Route("/v1/internal/ui/services", ["GET"], ServicesAsync),
-            new Route("/v1/internal/ui/exported-services", ["GET"], ExportedServicesAsync),
-            new Route("/v1/internal/ui/gateway-services-nodes/", ["GET"], GatewayServicesAsync),
-            new Route("/v1/internal/ui/catalog-overview", ["GET"], OverviewAsync),
+            new("GET /v1/internal/ui/nodes", Scope.Namespace, $"{Common.Blocking} filter peer", NodesAsync),
+            new("GET /v1/internal/ui/node/", Scope.Namespace, $"{Common.Blocking} peer", NodeAsync),
+            new("GET /v1/internal/ui/services", Scope.Namespace, $"{Common.Blocking} filter peer", ServicesAsync),
+            new(
+                "GET /v1/internal/ui/exported-services",
+                Scope.Namespace,
+                $"{Common.Blocking} peer",
+                ExportedServicesAsync
+            ),
+            new("GET /v1/internal/ui/gateway-services-nodes/", Scope.Namespace, Common.Blocking, GatewayServicesAsync),
+            new("GET /v1/internal/ui/catalog-overview", Scope.Global, Common.Read, OverviewAsync),
         ];
 
     private ValueTask NodesAsync(ApiExchange exchange) =>

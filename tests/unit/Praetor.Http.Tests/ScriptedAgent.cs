@@ -143,6 +143,9 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     /// <summary>Asks the API.</summary>
     public HttpClient Client { get; } = new();
 
+    /// <summary>The routes of an agent that never starts, for tests that only read their declarations.</summary>
+    public static IReadOnlyList<Route> ListRoutes() => new ScriptedAgent("", static _ => RpcError.NoLeader).Routes;
+
     /// <param name="config">The agent's configuration, beside <c>-dev</c>.</param>
     /// <param name="response">The server's response to a request: a reply, or an error.</param>
     public static async Task<ScriptedAgent> StartAsync(string config, Func<object, object> response)

@@ -29,7 +29,7 @@ public sealed class EntryJsonTests
             Entry("e", 0),
         ];
         await using var server = await RunningServer.StartAsync([
-            new Route("/v1/entries", ["GET"], exchange => EntryJson.RespondAsync(exchange, entries)),
+            new Route("GET /v1/entries", Scope.Namespace, "", exchange => EntryJson.RespondAsync(exchange, entries)),
         ]);
         using var client = new HttpClient(
             new SocketsHttpHandler { AutomaticDecompression = encoding.Length > 0 ? DecompressionMethods.GZip : 0 }

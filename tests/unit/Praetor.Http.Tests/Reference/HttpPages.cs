@@ -22,7 +22,7 @@ internal static class HttpPages
             ["Area", "Purpose"],
             Area.All.Select(static it => new[] { $"[{it.Title}](http/{it.Name}.md)", it.Description })
         );
-        var parameters = Fields("Parameter", Operation.Groups.Values.SelectMany(Field.Parse));
+        var parameters = Fields("Parameter", Field.Parse(Operation.Shared));
         return Page(
             RepositoryFiles.ReadSource("http.template").Replace("{areas}", areas).Replace("{parameters}", parameters)
         );

@@ -1,6 +1,4 @@
-using System.Text;
-using Praetor.Http.Routing;
-using Praetor.Model.Rpc;
+using System.Text.Json.Nodes;
 using Xunit;
 
 namespace Praetor.Http.Tests.Reference;
@@ -20,24 +18,46 @@ public sealed class HttpReferenceTests
     }
 
     [Fact]
-    public async Task Operations_and_public_routes_match_each_other()
+    public void Operations_and_public_routes_match_each_other()
     {
-        await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
-        var table = new RouteTable(agent.Routes);
         var served = (
-            from route in agent.Routes
+            from route in ApiRoutes.All
             where IsPublic(route.Pattern)
             from method in route.Methods.DefaultIfEmpty("*")
             select $"{method} {route.Pattern}"
         ).ToList();
         var documented = (
             from operation in Operation.All
-            let route = table.Find(Encoding.UTF8.GetBytes(operation.Path), out _)
+            let route = ApiRoutes.Find(operation.Path)
             select $"{(route is { TakesAll: true } ? "*" : operation.Method)} {route?.Pattern ?? operation.Path}"
         ).ToList();
 
         AssertNone(served.Except(documented).Select(static it => $"{it} has no operation in Reference/Areas."));
         AssertNone(documented.Except(served).Select(static it => $"{it} is not a public route."));
+    }
+
+    [Fact]
+    public void OpenAPI_file_has_exactly_the_query_parameters_that_the_routes_declare()
+    {
+        var documented = (
+            from path in JsonNode.Parse(OpenApiFile.Text)?["paths"]?.AsObject() ?? []
+            from operation in path.Value?.AsObject() ?? []
+            from parameter in operation.Value?["parameters"]?.AsArray() ?? []
+            where $"{parameter["in"]}" != "path"
+            let name = $"{parameter["name"] ?? parameter["$ref"]}".Split('/')[^1]
+            select $"{ApiRoutes.Find(path.Key)?.Pattern}?{name}"
+        ).ToList();
+        var declared = (
+            from route in ApiRoutes.All
+            where IsPublic(route.Pattern)
+            from name in route.ListParameters()
+            select $"{route.Pattern}?{name}"
+        ).ToList();
+
+        AssertNone([
+            .. declared.Except(documented).Select(static it => $"{it} is not described in Reference/Areas."),
+            .. documented.Except(declared).Select(static it => $"{it} is not declared by its route."),
+        ]);
     }
 
     [Fact]

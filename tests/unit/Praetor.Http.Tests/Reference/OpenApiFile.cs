@@ -36,9 +36,7 @@ internal static class OpenApiFile
         );
         var components = document["components"] ??= new JsonObject();
         components["parameters"] = Map(
-            Operation
-                .Groups.Values.SelectMany(Field.Parse)
-                .Select(static it => (it.Name, Parameter(it, isInPath: false)))
+            Field.Parse(Operation.Shared).Select(static it => (it.Name, Parameter(it, isInPath: false)))
         );
         components["schemas"] = Map(
             JsonObjects
@@ -94,7 +92,7 @@ internal static class OpenApiFile
             result["content"] = Content(response.Type);
         }
 
-        if (operation.Uses.Contains("blocking"))
+        if (operation.CommonParameters.Contains("index"))
         {
             result["headers"] = Map([("X-Consul-Index", Ref("#/components/headers/Index"))]);
         }

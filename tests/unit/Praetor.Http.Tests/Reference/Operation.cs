@@ -7,16 +7,16 @@ internal sealed partial record Operation
 {
     public static IEnumerable<Operation> All => Area.All.SelectMany(static area => area.Operations);
 
-    /// <summary>The parameters that many operations share, by the group names that <see cref="Uses"/> lists.</summary>
-    public static Dictionary<string, Dictionary<string, string>> Groups { get; } =
-        RepositoryFiles.ReadYaml<Dictionary<string, Dictionary<string, string>>>("parameters.yaml");
+    /// <summary>The parameters that many operations share, by name.</summary>
+    public static Dictionary<string, string> Shared { get; } =
+        RepositoryFiles.ReadYaml<Dictionary<string, string>>("parameters.yaml");
 
     public string Id { get; init; } = "";
     public string Call { get; init; } = "";
     public string Summary { get; init; } = "";
     public string Description { get; init; } = "";
     public string Permission { get; init; } = "";
-    public List<string> Uses { get; init; } = [];
+    public List<string>? Uses { get; init; }
     public Dictionary<string, string> Parameters { get; init; } = [];
     public string? Body { get; init; }
     public Dictionary<string, string> Responses { get; init; } = [];
@@ -25,7 +25,8 @@ internal sealed partial record Operation
 
     public string Method => Call.Split(' ')[0];
     public string Path => Call.Split(' ')[1];
-    public IEnumerable<string> CommonParameters => Uses.SelectMany(static group => Groups[group].Keys);
+    public IEnumerable<string> CommonParameters =>
+        Uses ?? Shared.Keys.Intersect(ApiRoutes.Find(Path)?.ListParameters() ?? []).Except(Parameters.Keys);
     public IEnumerable<string> Types => Field.Parse(Responses).Select(static it => it.Type).Prepend(Body ?? "nothing");
 
     /// <summary>Finds the most specific operation that matches a request, or returns null.</summary>

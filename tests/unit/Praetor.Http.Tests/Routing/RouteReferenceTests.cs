@@ -1,7 +1,6 @@
 using System.Text;
 using Praetor.Http.Routing;
 using Praetor.Http.Tests.Reference;
-using Praetor.Model.Rpc;
 using Xunit;
 
 namespace Praetor.Http.Tests.Routing;
@@ -13,11 +12,8 @@ namespace Praetor.Http.Tests.Routing;
 public sealed class RouteReferenceTests
 {
     [Fact]
-    public async Task Reference_lists_every_route()
-    {
-        await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
-        RepositoryFiles.CheckGenerated("tests/support/routes.md", Page(agent.Routes));
-    }
+    public void Reference_lists_every_route() =>
+        RepositoryFiles.CheckGenerated("tests/support/routes.md", Page(ApiRoutes.All));
 
     private static string Page(IEnumerable<Route> routes)
     {
@@ -29,15 +25,18 @@ public sealed class RouteReferenceTests
             `PRAETOR_WRITE_DOCS=1 dotnet run --project tests/unit/Praetor.Http.Tests`.
 
             A path that ends in a slash matches all paths below it. Where no methods are listed, they depend on the rest of the path.
+            Where several scopes are listed, they are in the order of the methods.
 
-            | Path | Methods |
-            | --- | --- |
+            | Path | Methods | Scope |
+            | --- | --- | --- |
 
             """.ReplaceLineEndings("\n")
         );
         foreach (var route in routes.OrderBy(static route => route.Pattern, StringComparer.Ordinal))
         {
-            page.Append("| `").Append(route.Pattern).Append("` | ").AppendJoin(' ', route.Methods).Append(" |\n");
+            var scopes = route.Methods.Select(route.GetScope);
+            page.Append("| `").Append(route.Pattern).Append("` | ").AppendJoin(' ', route.Methods).Append(" | ");
+            page.AppendJoin(' ', route.ScopeByMethod is null ? [route.Scope] : scopes).Append(" |\n");
         }
 
         return page.ToString();

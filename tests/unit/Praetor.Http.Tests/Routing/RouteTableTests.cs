@@ -44,5 +44,6 @@ public sealed class RouteTableTests
     private static Route? Find(string path, out bool addSlash) =>
         Table.Find(System.Text.Encoding.UTF8.GetBytes(path), out addSlash);
 
-    private static Route Route(string pattern) => new(pattern, ["GET"], static _ => ValueTask.CompletedTask);
+    private static Route Route(string pattern) =>
+        new($"GET {pattern}", Scope.Namespace, "", static _ => ValueTask.CompletedTask);
 }

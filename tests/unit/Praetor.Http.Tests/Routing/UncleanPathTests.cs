@@ -58,7 +58,12 @@ public sealed class UncleanPathTests
     [InlineData("..")]
     public async Task Exact_name_reaches_its_handler(string name)
     {
-        var route = new Route("/v1/a/", ["GET", "PUT"], static it => it.RespondWithTextAsync(200, it.PathRestText()))
+        var route = new Route(
+            "GET PUT /v1/a/",
+            Scope.Namespace,
+            "",
+            static it => it.RespondWithTextAsync(200, it.PathRestText())
+        )
         {
             IsExactName = it => it == name,
         };

@@ -25,11 +25,12 @@ public sealed class BlockedEndpointTests
         await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
         var route = agent.Routes.Single(it => it.Pattern == $"/v1/praetor/{target.Split('?')[0]}");
         await using var server = await RunningServer.StartAsync(
-            [route with { Methods = ["GET"], Handler = static exchange => exchange.RespondWithTextAsync(200, "data") }],
+            [route with { Handler = static exchange => exchange.RespondWithTextAsync(200, "data") }],
             new ApiSettings { BlockedPrefixes = [blocked] }
         );
 
-        using var response = await server.Client.GetAsync($"/v1/praetor/{target}");
+        using var request = new HttpRequestMessage(new HttpMethod(route.Methods[0]), $"/v1/praetor/{target}");
+        using var response = await server.Client.SendAsync(request);
 
         Assert.Equal(expected ? AccessRules.Blocked : "data", await response.Content.ReadAsStringAsync());
     }

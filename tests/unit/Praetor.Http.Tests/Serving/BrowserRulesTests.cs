@@ -89,7 +89,7 @@ public sealed class BrowserRulesTests
     private static async Task<int> StatusAsync(ApiSettings settings, string method, string headers)
     {
         await using var server = await RunningServer.StartAsync(
-            [new Route("/v1/a", ["GET", "POST"], static it => it.RespondAsync(200))],
+            [new Route("GET POST /v1/a", Scope.Namespace, "", static it => it.RespondAsync(200))],
             settings
         );
         using var request = new HttpRequestMessage(new HttpMethod(method), "/v1/a");

@@ -31,8 +31,9 @@ public sealed class DirectOutputTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         var route = new Route(
-            "/large",
-            ["GET"],
+            "GET /large",
+            Scope.Namespace,
+            "",
             async exchange =>
             {
                 var responding = exchange.RespondWithTextAsync(200, Large).AsTask();

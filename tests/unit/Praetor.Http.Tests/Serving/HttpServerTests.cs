@@ -16,10 +16,15 @@ public sealed class HttpServerTests
 {
     private static readonly IReadOnlyList<Route> Routes =
     [
-        new Route("/v1/echo/", ["GET", "PUT"], EchoAsync),
-        new Route("/v1/big", ["GET"], static exchange => exchange.RespondWithTextAsync(200, new string('x', 5_000))),
-        new Route("/v1/copy", ["PUT"], CopyAsync),
-        new Route("/v1/fails", ["GET"], static _ => throw new InvalidOperationException("a bug")),
+        new Route("GET PUT /v1/echo/", Scope.Namespace, "", EchoAsync),
+        new Route(
+            "GET /v1/big",
+            Scope.Namespace,
+            "",
+            static exchange => exchange.RespondWithTextAsync(200, new string('x', 5_000))
+        ),
+        new Route("PUT /v1/copy", Scope.Namespace, "", CopyAsync),
+        new Route("GET /v1/fails", Scope.Namespace, "", static _ => throw new InvalidOperationException("a bug")),
     ];
 
     [Fact]
@@ -242,8 +247,9 @@ public sealed class HttpServerTests
     {
         await using var server = await RunningServer.StartAsync([
             new(
-                "/v1/upload",
-                ["PUT"],
+                "PUT /v1/upload",
+                Scope.Namespace,
+                "",
                 static _ => throw new TaskCanceledException("aborted", new ConnectionAbortedException())
             ),
         ]);

@@ -18,8 +18,18 @@ public sealed class HttpTimeoutTests
 
     private static readonly IReadOnlyList<Route> Routes =
     [
-        new Route("/v1/wait", ["GET", "PUT"], static exchange => RespondAfterAsync(exchange, Timeout.InfiniteTimeSpan)),
-        new Route("/v1/slow", ["GET", "PUT"], static exchange => RespondAfterAsync(exchange, TimeSpan.FromSeconds(3))),
+        new Route(
+            "GET PUT /v1/wait",
+            Scope.Namespace,
+            "",
+            static exchange => RespondAfterAsync(exchange, Timeout.InfiniteTimeSpan)
+        ),
+        new Route(
+            "GET PUT /v1/slow",
+            Scope.Namespace,
+            "",
+            static exchange => RespondAfterAsync(exchange, TimeSpan.FromSeconds(3))
+        ),
     ];
 
     [Fact]

@@ -23,7 +23,12 @@ public sealed class LimitedTransportTests
             Descriptors = new DescriptorLimit(openFilesMax, TimeProvider.System, new Logger<DescriptorLimit>(log)),
         };
         var routes = new RouteTable([
-            new Route("/v1/hello", ["GET"], static exchange => exchange.RespondWithTextAsync(200, "hello")),
+            new Route(
+                "GET /v1/hello",
+                Scope.Namespace,
+                "",
+                static exchange => exchange.RespondWithTextAsync(200, "hello")
+            ),
         ]);
         await using var server = new HttpServer(
             [new IPEndPoint(IPAddress.Loopback, 0)],

@@ -112,7 +112,7 @@ public sealed class OverloadTests : IAsyncLifetime
     [Fact]
     public async Task Large_head_is_charged_to_its_connection_but_an_unread_body_is_not()
     {
-        var route = new Route("/v1/put", ["PUT"], static it => it.RespondAsync(200));
+        var route = new Route("PUT /v1/put", Scope.Namespace, "", static it => it.RespondAsync(200));
         await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });
 
         using var unread = await PutAsync(server, "/v1/put", 400_000);
@@ -197,7 +197,7 @@ public sealed class OverloadTests : IAsyncLifetime
     private Task<RunningServer> StartAsync(string path = "/v1/put") =>
         RunningServer.StartAsync(
             [
-                new Route(path, ["PUT"], ReadAsync)
+                new Route($"PUT {path}", Scope.Namespace, "", ReadAsync)
                 {
                     Admission = _routes.FirstOrDefault(it => it.Pattern == path)?.Admission ?? default,
                 },

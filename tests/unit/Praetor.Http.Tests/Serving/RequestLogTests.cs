@@ -66,7 +66,10 @@ public sealed class RequestLogTests
     {
         using var log = new LogRecorder();
         await using (
-            var server = await RunningServer.StartAsync([new("/v1/snapshot", ["GET"], AbortAsync)], loggers: log)
+            var server = await RunningServer.StartAsync(
+                [new("GET /v1/snapshot", Scope.Namespace, "", AbortAsync)],
+                loggers: log
+            )
         )
         {
             await Assert.ThrowsAsync<HttpRequestException>(() => server.Client.GetAsync("/v1/snapshot"));
@@ -85,7 +88,11 @@ public sealed class RequestLogTests
     private static async Task<List<RecordedLine>> LinesAsync(RpcError error, params string[] targets)
     {
         using var log = new LogRecorder();
-        Route[] routes = [new("/v1/kv/", ["GET"], FailAsync), new("/v1/acl/token/", ["GET"], FailAsync)];
+        Route[] routes =
+        [
+            new("GET /v1/kv/", Scope.Namespace, "", FailAsync),
+            new("GET /v1/acl/token/", Scope.Namespace, "", FailAsync),
+        ];
         // A request is logged after its response; the server has logged all when it has stopped.
         await using (var server = await RunningServer.StartAsync(routes, loggers: log))
         {

@@ -10,7 +10,6 @@ operations:
     description: >-
       Defines how the servers verify the credentials of another system. A login also needs a matching binding rule.
     permission: "`acl:write`."
-    uses: [dc]
     body: AclAuthMethod
     exampleBody: >-
       {"Name": "ci", "Type": "jwt", "Config": {"JWKSURL": "https://id.example.com/keys", "BoundAudiences":
@@ -23,7 +22,6 @@ operations:
     summary: Read an auth method
     description: Returns the auth method with the given name.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/acl/auth-method/ci
     parameters:
       name: string; The name of the auth method.
@@ -36,7 +34,6 @@ operations:
     summary: List auth methods
     description: Returns all auth methods without their `Config`.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     responses:
       200: list of AclAuthMethodStub; The auth methods.
 
@@ -73,7 +70,6 @@ operations:
     summary: Create a binding rule
     description: Defines which permissions a login with an auth method receives.
     permission: "`acl:write`."
-    uses: [dc]
     body: AclBindingRule
     exampleBody: '{"AuthMethod": "ci", "Selector": "value.name == web", "BindType": "service", "BindName": "web"}'
     responses:
@@ -84,7 +80,6 @@ operations:
     summary: Read a binding rule
     description: Returns the binding rule with the given ID.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/acl/binding-rule/$RULE_ID
     parameters:
       id: string; The ID of the binding rule.
@@ -97,7 +92,6 @@ operations:
     summary: List binding rules
     description: Returns the binding rules of all auth methods.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     parameters:
       authmethod: string; Returns only the rules of the auth method with this name.
     responses:
@@ -134,7 +128,6 @@ operations:
     summary: Log in
     description: Verifies a credential, and creates an ACL token with the permissions of the matching binding rules.
     permission: None. The agent ignores any ACL token in the request.
-    uses: [dc]
     body: AclLoginParameters
     exampleBody: '{"AuthMethod": "ci", "BearerToken": "YOUR_JWT"}'
     responses:
@@ -145,7 +138,6 @@ operations:
     summary: Log out
     description: Deletes the token that the request is sent with.
     permission: A token that a login created.
-    uses: [dc]
     responses:
       200: boolean; The request succeeded. The body is always `true`.
 
@@ -154,7 +146,6 @@ operations:
     summary: Start an OIDC login
     description: Returns the URL at which the user signs in to an OpenID Connect (OIDC) provider.
     permission: None.
-    uses: [dc]
     body: OidcAuthUrlParameters
     exampleBody: >-
       {"AuthMethod": "sso", "RedirectURI": "http://localhost:8550/oidc/callback", "ClientNonce": "YOUR_NONCE"}
@@ -166,7 +157,6 @@ operations:
     summary: Finish an OIDC login
     description: Exchanges the code from the provider's redirect for an ACL token.
     permission: None.
-    uses: [dc]
     body: OidcCallbackParameters
     exampleBody: '{"AuthMethod": "sso", "State": "YOUR_STATE", "Code": "YOUR_CODE", "ClientNonce": "YOUR_NONCE"}'
     responses:

@@ -9,7 +9,6 @@ operations:
     summary: Create a policy
     description: Creates a named set of ACL rules that you can link to tokens and roles.
     permission: "`acl:write`."
-    uses: [dc]
     body: AclPolicy
     exampleBody: '{"Name": "read-app", "Rules": "key_prefix \"app/\" { policy = \"read\" }"}'
     responses:
@@ -20,7 +19,6 @@ operations:
     summary: Read a policy
     description: Returns the policy with the given ID.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/acl/policy/$POLICY_ID
     parameters:
       id: string; The ID of the policy.
@@ -33,7 +31,6 @@ operations:
     summary: Read a policy by name
     description: Returns the policy with the given name.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/acl/policy/name/read-app
     parameters:
       name: string; The name of the policy.
@@ -46,7 +43,6 @@ operations:
     summary: List policies
     description: Returns all policies without their rules.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     responses:
       200: list of AclPolicyStub; The policies.
 
@@ -81,7 +77,6 @@ operations:
     summary: Create a role
     description: Creates a named set of policies and identities that you can link to tokens.
     permission: "`acl:write`."
-    uses: [dc]
     body: AclRole
     exampleBody: '{"Name": "developers", "Policies": [{"Name": "read-app"}]}'
     responses:
@@ -92,7 +87,6 @@ operations:
     summary: Read a role
     description: Returns the role with the given ID.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/acl/role/$ROLE_ID
     parameters:
       id: string; The ID of the role.
@@ -105,7 +99,6 @@ operations:
     summary: Read a role by name
     description: Returns the role with the given name.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/acl/role/name/developers
     parameters:
       name: string; The name of the role.
@@ -118,7 +111,6 @@ operations:
     summary: List roles
     description: Returns all ACL roles.
     permission: "`acl:read`."
-    uses: [dc, consistency, max_stale, blocking]
     parameters:
       policy: string; Returns only the roles that are linked to the policy with this ID.
     responses:

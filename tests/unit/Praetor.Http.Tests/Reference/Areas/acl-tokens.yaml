@@ -21,7 +21,6 @@ operations:
     summary: Create a token
     description: Creates an ACL token. The servers generate `AccessorID` and `SecretID` unless you set them.
     permission: "`acl:write`."
-    uses: [dc]
     body: AclToken
     exampleBody: '{"Description": "Token of web", "ServiceIdentities": [{"ServiceName": "web"}]}'
     responses:
@@ -32,7 +31,6 @@ operations:
     summary: Read a token
     description: Returns the token with the given accessor ID.
     permission: "`acl:read`. The secret ID is hidden without `acl:write`."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/acl/token/$ACCESSOR_ID
     parameters:
       accessor: string; The accessor ID of the token.
@@ -46,7 +44,6 @@ operations:
     summary: Read your own token
     description: Returns the token that the request is sent with.
     permission: Any valid token.
-    uses: [dc, consistency, max_stale, blocking]
     responses:
       200: AclToken; The token.
 
@@ -55,7 +52,6 @@ operations:
     summary: List tokens
     description: Returns the local and global ACL tokens.
     permission: "`acl:read`. The secret IDs are hidden without `acl:write`."
-    uses: [dc, consistency, max_stale, blocking]
     parameters:
       policy: string; Returns only the tokens that are linked to the policy with this ID.
       role: string; Returns only the tokens that are linked to the role with this ID.
@@ -111,7 +107,6 @@ operations:
     summary: Explain a permission
     description: Reports whether a token has a permission, and which rules decide. Consul does not have this endpoint.
     permission: None for your own token. `acl:read` with `accessor`.
-    uses: [dc]
     example: /v1/acl/explain?resource=key&name=app/color&access=read
     parameters:
       resource: required string; The type of the resource, for example `key`, `service`, `node` or `operator`.
@@ -126,6 +121,5 @@ operations:
     summary: Read the replication status
     description: Reports how far a secondary datacenter has replicated the ACL data of the primary datacenter.
     permission: None.
-    uses: [dc]
     responses:
       200: AclReplicationStatus; The status.

@@ -23,7 +23,6 @@ operations:
     description: Returns the checks that are registered with this agent, with their current states.
     permission: >-
       `service:read` for a service check, or `node:read` for a node check. The response omits the other checks.
-    uses: [filter]
     responses:
       200: map of HealthCheck; The checks, by their IDs.
 

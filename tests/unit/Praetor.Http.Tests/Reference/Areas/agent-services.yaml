@@ -29,7 +29,6 @@ operations:
     summary: List local services
     description: Returns the service instances that are registered with this agent.
     permission: "`service:read`. The response omits what the token may not read."
-    uses: [filter]
     responses:
       200: map of AgentService; The instances, by their IDs.
 
@@ -85,7 +84,6 @@ operations:
       Maintenance mode adds a critical check to the instance, so that DNS and queries for healthy instances omit the
       instance.
     permission: "`service:write` on the service."
-    uses: [agent]
     example: /v1/agent/service/maintenance/web-1?enable=true&reason=upgrade
     parameters:
       id: string; The ID of the service instance.
@@ -99,7 +97,6 @@ operations:
     summary: Deregister a service
     description: Removes a service instance and its checks from the agent and from the catalog.
     permission: "`service:write` on the service."
-    uses: [agent]
     example: /v1/agent/service/deregister/web-1
     parameters:
       id: string; The ID of the service instance.

@@ -7,6 +7,10 @@ operations:
     summary: Read the configuration and state
     description: Returns the agent's configuration, its gossip membership and its statistics.
     permission: "`agent:read` on the agent's node."
+    parameters:
+      grpc-ports: >-
+        flag; Adds the response header `X-Praetor-Grpc-Ports` with the agent's gRPC ports, even if the token lacks the
+        permission. Consul does not have this parameter.
     responses:
       200: AgentSelf; The agent's description.
 
@@ -31,7 +35,6 @@ operations:
     summary: List gossip members
     description: Returns the members of the gossip pool as this agent sees them. The list can differ from the catalog.
     permission: "`node:read`. The response omits what the token may not read."
-    uses: [filter]
     parameters:
       wan: flag; Uses the WAN gossip pool, which only servers join. This flag needs a value, as in `wan=true`.
       segment: string; Only `_all` is accepted, because Praetor has no network segments.
@@ -90,7 +93,6 @@ operations:
       Maintenance mode adds a critical check to the node, so that DNS and queries for healthy instances omit all of
       the node's services.
     permission: "`node:write` on the agent's node."
-    uses: [agent]
     example: /v1/agent/maintenance?enable=true&reason=reboot
     parameters:
       enable: required boolean; Turns maintenance mode on or off.

@@ -24,7 +24,6 @@ operations:
     summary: List datacenters
     description: Returns the names of all known datacenters.
     permission: None.
-    uses: [cached]
     responses:
       200: list of string; The names.
 
@@ -33,7 +32,6 @@ operations:
     summary: List nodes
     description: Returns the nodes of the datacenter.
     permission: "`node:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, near, node-meta]
     parameters:
       peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
@@ -46,7 +44,6 @@ operations:
       Returns the name and the tags of each service. A filter uses the fields of `/v1/catalog/service`, for example
       `ServiceName`.
     permission: "`service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, node-meta]
     parameters:
       peer: string; Returns the records that are imported from this cluster peer, instead of the local records.
     responses:
@@ -57,7 +54,6 @@ operations:
     summary: List the instances of a service
     description: Returns all instances of a service with their nodes, including unhealthy instances.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta, tag, merge]
     example: /v1/catalog/service/db
     parameters:
       service: string; The name of the service.
@@ -70,7 +66,6 @@ operations:
     summary: List the mesh endpoints of a service
     description: Returns the proxies and mesh-native instances that accept service mesh traffic for a service.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta, tag, merge]
     example: /v1/catalog/connect/db
     parameters:
       service: string; The name of the service.
@@ -83,7 +78,6 @@ operations:
     summary: Read a node
     description: Returns a node and a map of its service instances. A filter selects among the instances.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter]
     example: /v1/catalog/node/db-1
     parameters:
       node: string; The name of the node.
@@ -96,7 +90,6 @@ operations:
     summary: List the services of a node
     description: Returns a node and a list of its service instances. A filter selects among the instances.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, merge]
     example: /v1/catalog/node-services/db-1
     parameters:
       node: string; The name of the node.
@@ -109,10 +102,10 @@ operations:
     summary: List the services of a gateway
     description: Returns the services that config entries link to a gateway.
     permission: "`service:read` on the gateway and on each listed service."
-    uses: [dc, consistency, blocking, max_stale, leader]
     example: /v1/catalog/gateway-services/ingress
     parameters:
       gateway: string; The service name of the gateway.
+      peer: string; Must be empty, because a cluster peer does not export the services of its gateways.
     responses:
       200: list of GatewayService; The links between the gateway and its services.
 

@@ -9,7 +9,6 @@ operations:
       Returns the root certificates that the service mesh trusts. During a rotation, there is more than one root
       certificate.
     permission: None.
-    uses: [dc, consistency, max_stale, blocking, cached]
     parameters:
       pem: boolean; With `true`, returns the root and intermediate certificates as PEM text, without an index header.
     responses:
@@ -20,7 +19,6 @@ operations:
     summary: List cached root certificates
     description: Returns the root certificates from the agent's cache, which the agent keeps up to date.
     permission: None.
-    uses: [dc, blocking]
     responses:
       200: CARoots; The root certificates.
 
@@ -31,7 +29,6 @@ operations:
       Returns a certificate and a private key that identify a service in the agent's datacenter. Use a blocking query
       to receive each renewed certificate.
     permission: "`service:write` on the service."
-    uses: [blocking]
     example: /v1/agent/connect/ca/leaf/web
     parameters:
       service: string; The name of the service.
@@ -43,7 +40,6 @@ operations:
     summary: Read the CA configuration
     description: Returns the CA provider and its settings.
     permission: "`operator:write`, because the configuration can contain secrets."
-    uses: [dc, consistency]
     responses:
       200: CAConfiguration; The configuration.
 
@@ -67,7 +63,6 @@ operations:
       Replaces the active root certificate by one with a new private key, and keeps all other CA settings. The request
       fails in a secondary datacenter, and if the CA uses Vault or your own root certificate.
     permission: "`operator:write`."
-    uses: [dc]
     example: /v1/praetor/ca/rotate?root=$ROOT_ID
     parameters:
       root: required string; The ID of the active root certificate. The request fails if another root is active, so repeating the request does not rotate twice.

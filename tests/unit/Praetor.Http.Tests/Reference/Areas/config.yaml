@@ -11,7 +11,6 @@ operations:
     permission: >-
       `intention:write` for `service-intentions`, `service:write` for the other `service-*` kinds, and `mesh:write`
       for all remaining kinds.
-    uses: [dc]
     parameters:
       cas: >-
         uint64; Writes only if the config entry's `ModifyIndex` equals this number. With 0, writes only if the config
@@ -28,7 +27,7 @@ operations:
     permission: >-
       `service:read`, `intention:read` or `mesh:read`, depending on the kind. The kinds `proxy-defaults` and `mesh`
       need no permission.
-    uses: [dc, consistency, max_stale, blocking]
+    uses: [dc, stale, consistent, max_stale, index, wait]
     example: /v1/config/service-defaults/web
     parameters:
       kind: string; The kind of the config entry, for example `service-defaults`.
@@ -46,7 +45,6 @@ operations:
     permission: >-
       `service:read`, `intention:read` or `mesh:read`, depending on the kind. The kinds `proxy-defaults` and `mesh`
       need no permission.
-    uses: [dc, consistency, max_stale, blocking, filter]
     example: /v1/config/service-defaults
     parameters:
       kind: string; The kind of the config entry, for example `service-defaults`.
@@ -60,7 +58,7 @@ operations:
     permission: >-
       `service:read`, `intention:read` or `mesh:read`, depending on the kind. The kinds `proxy-defaults` and `mesh`
       need no permission.
-    uses: [dc, consistency, max_stale, blocking]
+    uses: [dc, stale, consistent, max_stale, index, wait]
     responses:
       200: list of ConfigEntry; The config entries.
 
@@ -73,6 +71,7 @@ operations:
     permission: >-
       `intention:write` for `service-intentions`, `service:write` for the other `service-*` kinds, and `mesh:write`
       for all remaining kinds.
+    uses: []
     example: /v1/config/service-defaults/web
     parameters:
       kind: string; The kind of the config entry, for example `service-defaults`.

@@ -15,7 +15,6 @@ operations:
     summary: List LAN coordinates
     description: Returns the coordinates of the datacenter's nodes.
     permission: "`node:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, blocking]
     parameters:
       segment: string; Returns only the coordinates in this network segment.
     responses:
@@ -26,7 +25,6 @@ operations:
     summary: Read the coordinates of a node
     description: Returns the LAN coordinates of one node.
     permission: "`node:read` on the node."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/coordinate/node/node-1
     parameters:
       node: string; The name of the node.
@@ -42,7 +40,6 @@ operations:
       Stores the coordinate of a node. Agents update their own coordinates, so only nodes without an agent need this
       endpoint.
     permission: "`node:write` on the node."
-    uses: [dc]
     body: CoordinateUpdateRequest
     exampleBody: '{"Node": "db-1", "Coord": {"Vec": [0, 0, 0, 0, 0, 0, 0, 0], "Error": 1.5, "Height": 0.001}}'
     responses:

@@ -7,7 +7,6 @@ operations:
     summary: Read a discovery chain
     description: Compiles the service's config entries into the steps that a proxy follows to choose an instance.
     permission: "`service:read` on the service."
-    uses: [dc, consistency, max_stale, blocking, cached]
     example: /v1/discovery-chain/web
     parameters:
       service: string; The name of the service.
@@ -22,7 +21,6 @@ operations:
       Compiles the discovery chain with settings that take precedence over the config entries. The request changes
       nothing.
     permission: "`service:read` on the service."
-    uses: [dc, consistency, max_stale, blocking, cached]
     example: /v1/discovery-chain/web
     parameters:
       service: string; The name of the service.

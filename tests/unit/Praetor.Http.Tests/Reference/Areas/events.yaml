@@ -9,7 +9,6 @@ operations:
       Broadcasts an event with the request body as its payload. Keep the payload short, because the event must fit
       into a gossip message.
     permission: "`event:write` on the event's name."
-    uses: [dc]
     example: /v1/event/fire/deploy?service=web
     parameters:
       name: string; The name of the event.
@@ -28,7 +27,6 @@ operations:
       Returns the recent events that this agent has received. The index identifies the newest event and does not
       always increase, so compare indexes only for equality.
     permission: "`event:read`. The response omits what the token may not read."
-    uses: [blocking]
     example: /v1/event/list?name=deploy
     parameters:
       name: string; Returns only the events with this name.

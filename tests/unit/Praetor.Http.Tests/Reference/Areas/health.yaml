@@ -8,7 +8,6 @@ operations:
       Returns the instances of a service with their nodes and checks. This is the usual endpoint for service
       discovery. Without `passing`, the response includes unhealthy instances.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta, tag, merge]
     example: /v1/health/service/web?passing
     parameters:
       service: string; The name of the service.
@@ -27,7 +26,6 @@ operations:
     description: >-
       Returns the proxies and mesh-native instances that accept service mesh traffic for a service, with their checks.
     permission: "`service:read` on the service. Each result also needs `node:read` and `service:read`."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta, tag, merge]
     example: /v1/health/connect/web?passing
     parameters:
       service: string; The name of the service.
@@ -45,12 +43,15 @@ operations:
     summary: Find the ingress gateways of a service
     description: Returns the instances of the ingress gateways that expose a service, with their checks.
     permission: "`service:read` on the service. Each result also needs `node:read` and `service:read`."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta]
     example: /v1/health/ingress/web
     parameters:
       service: string; The name of the service.
       passing: >-
         boolean; Returns only the instances whose checks are all passing. The parameter without a value means true.
+      peer: string; A cluster peer. The result is then empty, because gateways do not expose imported services.
+      sameness-group: >-
+        string; Uses the first member of this sameness group that has a gateway that is not critical. Only the local
+        cluster can have one. You cannot also set `peer`.
     responses:
       200: list of CheckServiceNode; The gateway instances.
 
@@ -59,7 +60,6 @@ operations:
     summary: List the checks of a service
     description: Returns the checks of all instances of a service, without the checks of their nodes.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, near, node-meta]
     example: /v1/health/checks/web
     parameters:
       service: string; The name of the service.
@@ -72,7 +72,6 @@ operations:
     summary: List the checks of a node
     description: Returns the checks of a node and of the service instances on the node.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter]
     example: /v1/health/node/node-1
     parameters:
       node: string; The name of the node.
@@ -85,7 +84,6 @@ operations:
     summary: List checks by state
     description: Returns all checks in the datacenter that have the given state.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, leader, blocking, filter, near, node-meta]
     example: /v1/health/state/critical
     parameters:
       state: string; The state, which is `passing`, `warning`, `critical` or `any`.
@@ -100,7 +98,6 @@ operations:
       Returns the networks that the servers may probe, and all checks that have an HTTP or TCP definition in the catalog.
       Consul does not have this endpoint.
     permission: "`operator:read`. The response omits the checks for which the token lacks `node:read` or `service:read`."
-    uses: [dc]
     responses:
       200: ExternalCheckReport; The networks and the checks.
 

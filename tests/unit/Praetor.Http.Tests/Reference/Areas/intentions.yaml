@@ -12,6 +12,7 @@ operations:
       Creates or replaces the intention from one source to one destination. The destination's other intentions are
       kept.
     permission: "`intention:write` on the destination."
+    uses: []
     example: /v1/connect/intentions/exact?source=web&destination=db
     parameters:
       source: required string; The name of the source service, or `*`.
@@ -28,7 +29,6 @@ operations:
       Returns the intention with exactly this source and destination. Write a source in a cluster peer as
       `peer:PEER/SERVICE`.
     permission: "`intention:read` on the source or on the destination."
-    uses: [dc, consistency]
     example: /v1/connect/intentions/exact?source=web&destination=db
     parameters:
       source: required string; The name of the source service, or `*`.
@@ -42,6 +42,7 @@ operations:
     summary: Delete an intention
     description: Deletes the intention with exactly this source and destination.
     permission: "`intention:write` on the destination."
+    uses: []
     example: /v1/connect/intentions/exact?source=web&destination=db
     parameters:
       source: required string; The name of the source service, or `*`.
@@ -54,7 +55,6 @@ operations:
     summary: List intentions
     description: Returns all intentions that the token may read.
     permission: "`intention:read` on the source or on the destination."
-    uses: [dc, consistency, max_stale, blocking, filter]
     responses:
       200: list of Intention; The intentions.
 
@@ -63,7 +63,6 @@ operations:
     summary: List the intentions that apply to a service
     description: Returns the intentions that match a service, including wildcard intentions, in order of precedence.
     permission: "`intention:read` on each named service."
-    uses: [dc, consistency, max_stale, blocking, cached]
     example: /v1/connect/intentions/match?by=destination&name=db
     parameters:
       by: required string; The side to match, which is `source` or `destination`.
@@ -80,7 +79,6 @@ operations:
       Evaluates the intentions and the default policy for a connection. An intention with HTTP permissions counts as a
       denial.
     permission: "`service:read` on the destination."
-    uses: [dc, consistency]
     example: /v1/connect/intentions/check?source=web&destination=db
     parameters:
       source: required string; The name of the source service.
@@ -108,6 +106,7 @@ operations:
       Creates an intention that is addressed by an ID. This legacy endpoint does not support `Permissions`. New
       clients should use `PUT /v1/connect/intentions/exact`.
     permission: "`intention:write` on the destination."
+    uses: []
     body: Intention
     exampleBody: '{"SourceName": "web", "DestinationName": "cache", "Action": "allow"}'
     responses:
@@ -118,7 +117,6 @@ operations:
     summary: Read an intention by ID
     description: Returns an intention that was created with an ID.
     permission: "`intention:read` on the source or on the destination."
-    uses: [dc, consistency]
     example: /v1/connect/intentions/$INTENTION_ID
     parameters:
       id: string; The ID of the intention.
@@ -131,6 +129,7 @@ operations:
     summary: Update an intention by ID
     description: Replaces an intention that was created with an ID.
     permission: "`intention:write` on the destination."
+    uses: []
     example: /v1/connect/intentions/$INTENTION_ID
     parameters:
       id: string; The ID of the intention.
@@ -144,6 +143,7 @@ operations:
     summary: Delete an intention by ID
     description: Deletes an intention that was created with an ID.
     permission: "`intention:write` on the destination."
+    uses: []
     example: /v1/connect/intentions/$INTENTION_ID
     parameters:
       id: string; The ID of the intention.

@@ -13,7 +13,6 @@ operations:
     permission: >-
       The read permission for each event's object, such as `key:read`, `node:read`, `service:read`, `acl:read` or
       `operator:read`. The response omits the other events.
-    uses: [dc, consistency]
     example: /v1/praetor/journal?since=10m
     parameters:
       kind: string; The kinds of events to return, separated by commas.
@@ -37,7 +36,6 @@ operations:
     summary: Read which values are kept
     description: Returns the key prefixes for which the journal keeps old values. The longest matching prefix decides.
     permission: "`operator:read`."
-    uses: [dc, consistency]
     responses:
       200: JournalPrefixes; The prefixes.
 
@@ -60,7 +58,6 @@ operations:
     summary: Purge the old values of a key
     description: Removes the old values of a key from the journal, for example after a secret was written by mistake.
     permission: "`key:write` on the key, or on the whole prefix with `recurse`."
-    uses: [dc]
     example: /v1/praetor/journal/kv/app/password
     parameters:
       key: string; The key or prefix, which can contain slashes.

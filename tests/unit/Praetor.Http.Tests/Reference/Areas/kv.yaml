@@ -13,7 +13,6 @@ operations:
     permission: >-
       `key:read` on the key. A list omits the keys that the token may not read. With `acl.enable_key_list_policy`, a
       list also needs `key:list` on the prefix.
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/kv/app/color
     parameters:
       key: >-

@@ -8,7 +8,6 @@ operations:
     summary: Read the Raft configuration
     description: Returns the Raft peers and their roles. If the cluster has no leader, set `stale`.
     permission: "`operator:read`."
-    uses: [dc, consistency]
     responses:
       200: RaftConfiguration; The Raft peers.
 
@@ -17,7 +16,6 @@ operations:
     summary: Transfer the leadership
     description: Makes another voting server the leader.
     permission: "`operator:write`."
-    uses: [dc]
     parameters:
       id: string; The ID of the new leader. By default, the current leader chooses a server.
     responses:
@@ -29,7 +27,6 @@ operations:
     description: >-
       Removes a server from the Raft configuration. The cluster must have a leader. Set either `id` or `address`.
     permission: "`operator:write`."
-    uses: [dc]
     example: /v1/operator/raft/peer?address=10.0.0.3:8300
     parameters:
       id: string; The ID of the server.
@@ -42,7 +39,6 @@ operations:
     summary: Read the autopilot configuration
     description: Returns the settings by which the leader promotes new servers and removes dead servers.
     permission: "`operator:read`."
-    uses: [dc, consistency]
     responses:
       200: AutopilotConfig; The configuration.
 
@@ -64,7 +60,6 @@ operations:
     summary: Read the health of the servers
     description: Reports whether the leader considers each server healthy.
     permission: "`operator:read`."
-    uses: [dc]
     responses:
       200: AutopilotHealth; All servers are healthy.
       429: text/plain; A server is unhealthy. The body contains the same JSON as for status 200.
@@ -74,7 +69,6 @@ operations:
     summary: Read the autopilot state
     description: Returns the health and the role of each server. The status is 200 even if a server is unhealthy.
     permission: "`operator:read`."
-    uses: [dc]
     responses:
       200: AutopilotReport; The state.
 
@@ -138,7 +132,6 @@ operations:
     summary: Count nodes and services
     description: Returns the number of nodes, services and service instances.
     permission: "`operator:read`."
-    uses: [dc, consistency, max_stale, blocking]
     parameters:
       global: flag; Includes all known datacenters.
     responses:

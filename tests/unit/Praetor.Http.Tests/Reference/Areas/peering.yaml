@@ -29,7 +29,6 @@ operations:
     summary: Read a peering
     description: Returns a peering with the state of its connection.
     permission: "`peering:read`."
-    uses: [consistency, max_stale, blocking]
     example: /v1/peering/west
     parameters:
       name: string; This cluster's name for the peer.
@@ -42,7 +41,6 @@ operations:
     summary: List peerings
     description: Returns all peerings of the agent's datacenter.
     permission: "`peering:read`."
-    uses: [consistency, max_stale, blocking]
     responses:
       200: list of PeeringDetails; The peerings.
 
@@ -52,6 +50,7 @@ operations:
     description: >-
       Marks the peering for deletion. The leader then removes the imported data and the peering in the background.
     permission: "`peering:write`."
+    uses: []
     example: /v1/peering/west
     parameters:
       name: string; This cluster's name for the peer.
@@ -65,7 +64,6 @@ operations:
       Returns the services of the `exported-services` config entry, with wildcards and sameness groups expanded. A
       blocking query returns only when that config entry changes.
     permission: "`mesh:read`."
-    uses: [dc, consistency, max_stale, blocking, filter]
     responses:
       200: list of ResolvedExportedService; The services and their consumers.
 
@@ -76,6 +74,5 @@ operations:
       Returns the services that cluster peers export to this cluster. A service is listed once for each peer from which
       it has at least one instance.
     permission: "`service:read` and `node:read` on all names, or `service:write` on any service. Without these permissions, the list is empty."
-    uses: [dc, consistency, max_stale, blocking]
     responses:
       200: list of ImportedServiceName; The services and their peers, sorted by name and then by peer.

@@ -29,7 +29,6 @@ operations:
     permission: >-
       None. A finding needs `service:read` and `node:read` for what it names. A finding about a proxy also needs
       `agent:read`, a finding about calls needs `intention:read`, and a finding about the CA or a lost server needs `operator:read`.
-    uses: [dc]
     parameters:
       stale: flag; Lets any server respond. Only the leader has the reports of agents and proxies.
     responses:
@@ -40,7 +39,6 @@ operations:
     summary: Dismiss a finding
     description: Stops reporting a lost service, server or node. If there is no such finding, the request has no effect.
     permission: "`operator:write`, or `service:write` on the lost service."
-    uses: [dc]
     example: /v1/praetor/findings/dismiss?id=service-lost/web
     parameters:
       id: required string; The `ID` of the finding.
@@ -70,7 +68,6 @@ operations:
     summary: Read the load of the leader
     description: Returns the leader's request rates, commit times and resource usage for the last hour.
     permission: "`operator:read`."
-    uses: [dc]
     responses:
       200: AgentLoad; The samples.
 
@@ -83,7 +80,6 @@ operations:
     permission: >-
       The stream omits KV entries without `key:read`, and instances without `service:read` and `node:read`. With
       `acl.enable_key_list_policy`, the prefix needs `key:list`.
-    uses: [dc]
     example: /v1/praetor/watch?prefix=app/
     parameters:
       prefix: string; The KV prefix to follow. An empty value follows the whole KV store.
@@ -113,7 +109,6 @@ operations:
     summary: Read the cluster version
     description: Returns the cluster version, which determines the features that the servers accept.
     permission: "`operator:read`. The names of records in `Conflicts` need `acl:write`."
-    uses: [dc]
     responses:
       200: ClusterVersionStatus; The version and its limits.
 
@@ -124,7 +119,6 @@ operations:
       Lowers the cluster to a version, holds it there, and makes every server take a snapshot. The request fails if a
       stored record uses a feature of a higher version.
     permission: "`operator:write`."
-    uses: [dc]
     example: /v1/praetor/cluster-version/hold?version=1
     parameters:
       version: >-
@@ -138,7 +132,6 @@ operations:
     summary: Release the cluster version
     description: Releases the hold, so that the leader raises the version as far as all servers support it.
     permission: "`operator:write`."
-    uses: [dc]
     responses:
       200: boolean; Always `true`.
 
@@ -149,7 +142,6 @@ operations:
       Writes a Raft log entry at which every server hashes its state. Different hashes mean that the states have
       diverged.
     permission: "`operator:write`."
-    uses: [dc]
     responses:
       200: StateComparison; The hash of each server.
 
@@ -160,7 +152,6 @@ operations:
       Returns the stored objects that use features that a Consul release does not have, and the access rules that it
       would not enforce.
     permission: "`acl:write`."
-    uses: [dc, consistency]
     parameters:
       consul: string; The Consul release to which you return, such as `1.22.1`. The default is `1.16`.
     responses:
@@ -180,7 +171,6 @@ operations:
     description: >-
       Returns the proxies that all agents have reported to the leader, with up to three notes for each proxy.
     permission: "`agent:read`, `node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc]
     responses:
       200: list of ProxyStatus; The proxies.
 
@@ -191,7 +181,6 @@ operations:
       Checks the conditions that a call in the service mesh depends on, without sending traffic. `praetor troubleshoot
       call` prints this result.
     permission: "`service:read` on both services. Examining their instances also needs `node:read`."
-    uses: [dc]
     example: /v1/praetor/mesh/explain?source=web&destination=db
     parameters:
       source: required string; The name of the source service.
@@ -206,7 +195,6 @@ operations:
     permission: >-
       `node:read` and `service:read` for instances, and `intention:read` for intentions. The response omits what the
       token may not read.
-    uses: [dc]
     responses:
       200: MeshTopology; The topology.
 
@@ -220,7 +208,6 @@ operations:
     permission: >-
       `service:read` and `intention:read` on the service. The response omits the calls of the downstream services that
       the token may not read.
-    uses: [dc]
     example: /v1/praetor/mesh/traffic?service=db
     parameters:
       service: required string; The name of the destination service.
@@ -236,7 +223,6 @@ operations:
       Counts the services, instances and nodes in each health state, and lists the least healthy services and nodes.
       Data from cluster peers is not included.
     permission: "`node:read` and `service:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/praetor/summary?services=10&nodes=10
     parameters:
       services: int32; The number of services to list, up to 2,000. The default is 0.
@@ -252,7 +238,6 @@ operations:
     summary: Search the KV store
     description: Returns the first 2,000 KV entries that meet all given conditions.
     permission: "`key:read` for each result. With `acl.enable_key_list_policy`, also `key:list` on the empty prefix."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/praetor/keys?contains=blue
     parameters:
       locked: flag; Returns only the keys that a session has locked.
@@ -269,7 +254,6 @@ operations:
     permission: >-
       `service:write` and `node:read` to change an instance. `register` also needs `node:write`. Node maintenance
       needs only `node:write`, and `force-leave` needs `operator:write`.
-    uses: [dc]
     body: AgentCommand
     exampleBody: >-
       {"Action": "set-weights", "Node": "node-1", "ServiceID": "web-1", "ServiceName": "web", "Weights": {"Passing":

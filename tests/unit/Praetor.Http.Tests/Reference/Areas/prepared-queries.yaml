@@ -18,7 +18,6 @@ operations:
     summary: List prepared queries
     description: Returns the definitions of the datacenter's prepared queries.
     permission: "`query:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, blocking]
     responses:
       200: list of PreparedQuery; The queries.
 
@@ -27,7 +26,7 @@ operations:
     summary: Read a prepared query
     description: Returns the definition of one prepared query.
     permission: "`query:read` on the query's name."
-    uses: [dc, consistency, max_stale, blocking]
+    uses: [dc, stale, consistent, max_stale, index, wait]
     example: /v1/query/$QUERY_ID
     parameters:
       query: string; The ID of the query.
@@ -70,7 +69,7 @@ operations:
     permission: >-
       `node:read` and `service:read` for each result. If the query has its own `Token`, the permissions of that token
       apply.
-    uses: [dc, consistency, max_stale, cached]
+    uses: [dc, stale, consistent, max_stale, cached]
     example: /v1/query/nearest-web/execute?limit=3
     parameters:
       query: string; The ID or name of a query, or a name that a template matches.
@@ -88,7 +87,7 @@ operations:
     summary: Explain a prepared query
     description: Shows which query a name selects and how a template is rendered, without executing the query.
     permission: "`query:read` on the query's name."
-    uses: [dc, consistency, max_stale]
+    uses: [dc, stale, consistent, max_stale]
     example: /v1/query/nearest-web/explain
     parameters:
       query: string; The ID or name of a query, or a name that a template matches.

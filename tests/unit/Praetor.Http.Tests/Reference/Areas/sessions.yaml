@@ -8,7 +8,6 @@ operations:
     description: >-
       Creates a session that can lock keys. To create a session in another datacenter, send the request to a server.
     permission: "`session:write` on the session's node."
-    uses: [dc]
     body: optional Session
     exampleBody: '{"Name": "leader-election", "TTL": "30s"}'
     responses:
@@ -19,7 +18,6 @@ operations:
     summary: Renew a session
     description: Restarts the session's time to live (TTL).
     permission: "`session:write` on the session's node."
-    uses: [dc]
     example: /v1/session/renew/$SESSION_ID
     parameters:
       id: string; The ID of the session.
@@ -32,7 +30,6 @@ operations:
     summary: Read a session
     description: Returns the session with the given ID.
     permission: "`session:read` on the session's node."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/session/info/$SESSION_ID
     parameters:
       id: string; The ID of the session.
@@ -46,7 +43,6 @@ operations:
     summary: List sessions
     description: Returns all sessions in the datacenter.
     permission: "`session:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, blocking]
     responses:
       200: list of Session; The sessions.
 
@@ -55,7 +51,6 @@ operations:
     summary: List the sessions of a node
     description: Returns the sessions that belong to one node.
     permission: "`session:read`. The response omits what the token may not read."
-    uses: [dc, consistency, max_stale, blocking]
     example: /v1/session/node/node-1
     parameters:
       node: string; The name of the node.
@@ -68,7 +63,6 @@ operations:
     description: >-
       Invalidates the session. The session's `Behavior` determines whether its locked keys are released or deleted.
     permission: "`session:write` on the session's node."
-    uses: [dc]
     example: /v1/session/destroy/$SESSION_ID
     parameters:
       id: string; The ID of the session.

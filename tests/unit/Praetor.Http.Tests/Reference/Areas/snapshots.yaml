@@ -9,7 +9,6 @@ operations:
       Downloads the whole state of the datacenter. The snapshot contains secrets such as ACL tokens, so protect the
       file.
     permission: "`acl:write`."
-    uses: [dc]
     parameters:
       stale: flag; Lets any server take the snapshot, even without a leader. Recent writes can be missing.
     responses:
@@ -37,7 +36,6 @@ operations:
     summary: Read the backup plan
     description: Returns the plan for automatic backups that the cluster stores. Consul does not have this endpoint.
     permission: "`operator:read`."
-    uses: [dc, consistency]
     responses:
       200: BackupSettings; The plan.
 
@@ -61,7 +59,6 @@ operations:
       Stops the servers from writing and deleting backups, also if the plan is in their configuration. A snapshot agent
       is not affected. Consul does not have this endpoint.
     permission: "`acl:write`."
-    uses: [dc]
     responses:
       200: boolean; The request succeeded. The body is always `true`.
 
@@ -70,7 +67,6 @@ operations:
     summary: Resume the backups
     description: Resumes the backups, for example after `praetor init -restore`. Consul does not have this endpoint.
     permission: "`acl:write`."
-    uses: [dc]
     responses:
       200: boolean; The request succeeded. The body is always `true`.
 
@@ -81,7 +77,6 @@ operations:
       Stores the public key for which the servers encrypt the cluster's identity in each backup. The command
       `praetor settings recovery-key` generates a key pair and calls this endpoint. Consul does not have this endpoint.
     permission: "`acl:write`, because the owner of the key can read the private key of the servers' CA from a backup."
-    uses: [dc]
     example: /v1/praetor/backup-plan/recovery-key?public-key=$PUBLIC_KEY
     parameters:
       public-key: required string; An X25519 public key, as 64 lowercase hexadecimal digits.

@@ -6,7 +6,6 @@ operations:
     summary: Read the leader
     description: Returns the RPC address of the datacenter's leader.
     permission: None.
-    uses: [dc]
     responses:
       200: string; An address such as `10.0.0.1:8300`. The string is empty if there is no leader.
 
@@ -15,6 +14,5 @@ operations:
     summary: List the Raft peers
     description: Returns the RPC addresses of the datacenter's Raft peers.
     permission: None.
-    uses: [dc]
     responses:
       200: list of string; The addresses.

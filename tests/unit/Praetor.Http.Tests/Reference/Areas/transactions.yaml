@@ -10,7 +10,6 @@ operations:
     permission: >-
       Each operation needs the permission for its object: `key:read`, `key:write`, `node:read`, `node:write`,
       `service:read` or `service:write`.
-    uses: [dc, consistency]
     body: list of ApiTxnOp
     exampleBody: >-
       [{"KV": {"Verb": "set", "Key": "app/color", "Value": "Ymx1ZQ=="}}, {"KV": {"Verb": "delete", "Key": "app/old"}}]

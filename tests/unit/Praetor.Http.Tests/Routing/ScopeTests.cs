@@ -1,13 +1,12 @@
 using System.Net;
-using System.Text;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.Model.Rpc;
 using Xunit;
 
-namespace Praetor.Http.Tests.Exchanges;
+namespace Praetor.Http.Tests.Routing;
 
-public sealed class EnterpriseInputTests
+public sealed class ScopeTests
 {
     // Both lists were observed on Consul 1.16.4.
     private const string IgnoringBoth = """
@@ -27,21 +26,35 @@ public sealed class EnterpriseInputTests
         "GET agent/members, GET catalog/nodes, GET coordinate/nodes, GET coordinate/node/x, GET peering/x, DELETE peering/x, GET peerings, POST peering/token";
 
     [Fact]
-    public async Task Endpoints_ignore_what_they_ignore_in_Consul()
+    public void Endpoints_ignore_what_they_ignore_in_Consul()
     {
-        await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
-        var table = new RouteTable(agent.Routes);
-
-        Assert.All(ListRoutes(IgnoringBoth), it => Assert.True(EnterpriseInput.IgnoresBoth(it.Method, it.Pattern)));
         Assert.All(
-            ListRoutes(IgnoringOnlyNamespace),
-            it => Assert.True(EnterpriseInput.IgnoresOnlyNamespace(it.Pattern))
+            Split(IgnoringBoth),
+            static it => Assert.True(FindScope(it) is Scope.Global or Scope.DefaultNamespace)
         );
+        Assert.All(Split(IgnoringOnlyNamespace), static it => Assert.Equal(Scope.Partition, FindScope(it)));
 
-        IEnumerable<(string Method, string Pattern)> ListRoutes(string requests) =>
-            from request in requests.Split(',', StringSplitOptions.TrimEntries)
-            let words = request.Split(' ')
-            select (words[0], table.Find(Encoding.UTF8.GetBytes("/v1/" + words[1]), out _)?.Pattern ?? request);
+        static string[] Split(string requests) => requests.Split(',', StringSplitOptions.TrimEntries);
+
+        static Scope? FindScope(string request) =>
+            ApiRoutes.Find("/v1/" + request.Split(' ')[1])?.GetScope(request.Split(' ')[0]);
+    }
+
+    [Theory]
+    [InlineData("GET", "ns=other", false)]
+    [InlineData("PUT", "ns=default", true)]
+    [InlineData("DELETE", "ns=Default&partition=default", false)]
+    [InlineData("DELETE", "ns=other", true)]
+    [InlineData("DELETE", "partition=other", true)]
+    public void Each_method_of_an_intention_has_its_own_scope(string method, string query, bool isRejected)
+    {
+        var route = ApiRoutes.Find("/v1/connect/intentions/x");
+        using var exchange = new ApiExchange();
+        exchange.Begin(RequestFeatures.Create(method));
+
+        Assert.NotNull(route);
+        Assert.True(exchange.Query.TryParse(query));
+        Assert.Equal(isRejected, route.ValidateScope(exchange) is not null);
     }
 
     /// <summary>Bug: consul-k8s could not deregister pods, because it lists the nodes with <c>ns=*</c>.</summary>
