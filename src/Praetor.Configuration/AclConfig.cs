@@ -4,7 +4,7 @@ using Praetor.Configuration.Keys;
 
 namespace Praetor.Configuration;
 
-public sealed record AclConfig
+public sealed partial record AclConfig
 {
     public static AclConfig Default { get; } = Read(ConfigReader.Defaults);
 
@@ -13,29 +13,8 @@ public sealed record AclConfig
 
     public bool Enabled => Settings.Enabled;
 
-    /// <summary>The token for requests that have no token.</summary>
-    public required string DefaultToken { get; init; }
-
-    /// <summary>The token for the agent's own operations. If empty, the default token is used.</summary>
-    public required string Agent { get; init; }
-
-    /// <summary>The token that registers services and checks from files, unless they have their own token.</summary>
-    public required string ConfigFileRegistration { get; init; }
-
-    /// <summary>The token for DNS queries. If empty, the default token is used.</summary>
-    public required string Dns { get; init; }
-
-    /// <summary>A token for this agent's own endpoints that works while the servers are unreachable.</summary>
-    public required string AgentRecovery { get; init; }
-
-    /// <summary>The token with which a secondary datacenter reads from the primary one.</summary>
-    public required string Replication { get; init; }
-
-    /// <summary>Whether tokens that were set through the API are kept across restarts.</summary>
-    public required bool PersistsTokens { get; init; }
-
     internal static AclConfig Read(ConfigReader read) =>
-        new()
+        new(read)
         {
             Settings = new AclSettings
             {
@@ -50,12 +29,5 @@ public sealed record AclConfig
                 PolicyTtl = read.Get(AclKeys.PolicyTtl).ToTimeSpan(),
                 RoleTtl = read.Get(AclKeys.RoleTtl).ToTimeSpan(),
             },
-            DefaultToken = read.Get(AclKeys.DefaultToken),
-            Agent = read.Get(AclKeys.Agent),
-            ConfigFileRegistration = read.Get(AclKeys.ConfigFileRegistration),
-            AgentRecovery = read.Get(AclKeys.AgentRecovery),
-            Replication = read.Get(AclKeys.Replication),
-            PersistsTokens = read.Get(AclKeys.EnableTokenPersistence),
-            Dns = read.Get(AclKeys.Dns),
         };
 }

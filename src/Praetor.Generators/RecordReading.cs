@@ -10,7 +10,7 @@ internal static class RecordReading
     public const string JsonRecord = Wire + "JsonRecordAttribute";
     private const string Filters = "Praetor.Foundation.Filters.";
 
-    private static readonly SymbolDisplayFormat FullName =
+    public static readonly SymbolDisplayFormat FullName =
         SymbolDisplayFormat.FullyQualifiedFormat.WithMiscellaneousOptions(
             SymbolDisplayMiscellaneousOptions.UseSpecialTypes
                 | SymbolDisplayMiscellaneousOptions.IncludeNullableReferenceTypeModifier

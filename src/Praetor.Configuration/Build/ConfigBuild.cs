@@ -92,7 +92,7 @@ internal static class ConfigBuild
             Node = node,
             Ports = ports,
             Addresses = new AddressBuild(read, input, ports, network, problems).Build(),
-            Join = JoinConfig.Read(read),
+            Join = new JoinConfig(read),
             Acl = AclConfig.Read(read),
             Audit = AuditConfig.Read(read, problems, warnings),
             Journal = JournalBuild.Read(read, problems),
@@ -101,8 +101,8 @@ internal static class ConfigBuild
             TakesBackups = read.Get(BackupKeys.Enabled),
             Tls = TlsBuild.Read(read),
             Encryption = EncryptionConfig.Read(read),
-            AutoEncrypt = AutoEncryptConfig.Read(read),
-            Machines = MachinesConfig.Read(read),
+            AutoEncrypt = new AutoEncryptConfig(read),
+            Machines = new MachinesConfig(read),
             AutoConfig = AutoConfigConfig.Read(read),
             Dns = DnsConfig.Read(read),
             Http = HttpConfig.Read(read),
@@ -110,13 +110,13 @@ internal static class ConfigBuild
             Performance = PerformanceConfig.Read(read),
             Raft = RaftConfig.Read(read),
             Gossip = GossipConfig.Read(read),
-            Autopilot = AutopilotSeed.Read(read),
+            Autopilot = new AutopilotSeed(read),
             Connect = Connect(read),
             Ui = UiConfig.Read(read),
             Logging = Logging(read),
             Telemetry = TelemetryConfig.Read(read),
             Checks = Checks(read),
-            Internal = InternalConfig.Read(read),
+            Internal = new InternalConfig(read),
             Services = [.. raw.Get(DefinitionKeys.Services).Select(ServiceConversion.ToDefinition)],
             CheckDefinitions = [.. raw.Get(DefinitionKeys.Checks).Select(CheckConversion.ToDefinition)],
             Watches = WatchConversion.ToDefinitions(raw.Get(DefinitionKeys.Watches), later, warnings),
@@ -169,7 +169,7 @@ internal static class ConfigBuild
 
     private static NodeConfig Node(ConfigReader read, IHostNetwork network)
     {
-        var node = NodeConfig.Read(read);
+        var node = new NodeConfig(read);
         var datacenter = node.Datacenter.ToLowerInvariant();
         return node with
         {
@@ -195,13 +195,13 @@ internal static class ConfigBuild
 
     private static LoggingConfig Logging(ConfigReader read)
     {
-        var logging = LoggingConfig.Read(read);
+        var logging = new LoggingConfig(read);
         return logging with { Level = logging.Level.ToUpper(CultureInfo.InvariantCulture) };
     }
 
     private static ChecksConfig Checks(ConfigReader read)
     {
-        var checks = ChecksConfig.Read(read);
+        var checks = new ChecksConfig(read);
         return checks with
         {
             EnableLocalScripts = read.IsSet(CheckKeys.EnableLocalScripts)

@@ -64,6 +64,7 @@ internal static class AclKeys
         )
         .HasEffect();
 
+    [Setting<AclConfig>("PersistsTokens")]
     public static readonly ConfigKey<bool> EnableTokenPersistence = Keys.Bool(
             "acl.enable_token_persistence",
             false,
@@ -90,6 +91,7 @@ internal static class AclKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<AclConfig>]
     public static readonly ConfigKey<string> DefaultToken = Keys.Text(
             "acl.tokens.default",
             "",
@@ -99,6 +101,7 @@ internal static class AclKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<AclConfig>]
     public static readonly ConfigKey<string> Agent = Keys.Text(
             "acl.tokens.agent",
             "",
@@ -109,6 +112,7 @@ internal static class AclKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<AclConfig>]
     public static readonly ConfigKey<string> AgentRecovery = Keys.Text(
             "acl.tokens.agent_recovery",
             "",
@@ -119,6 +123,7 @@ internal static class AclKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<AclConfig>]
     public static readonly ConfigKey<string> Replication = Keys.Text(
             "acl.tokens.replication",
             "",
@@ -129,6 +134,7 @@ internal static class AclKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<AclConfig>]
     public static readonly ConfigKey<string> ConfigFileRegistration = Keys.Text(
             "acl.tokens.config_file_service_registration",
             "",
@@ -139,6 +145,7 @@ internal static class AclKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<AclConfig>]
     public static readonly ConfigKey<string> Dns = Keys.Text(
             "acl.tokens.dns",
             "",

@@ -8,6 +8,7 @@ internal static class AutoConfigKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<AutoConfigConfig>]
     public static readonly ConfigKey<bool> Enabled = Keys.Bool(
             "auto_config.enabled",
             false,
@@ -16,6 +17,8 @@ internal static class AutoConfigKeys
         .ClientOnly()
         .HasEffect();
 
+    /// <remarks>The value is empty if the JWT is in a file or in the environment.</remarks>
+    [Setting<AutoConfigConfig>]
     public static readonly ConfigKey<string> IntroToken = Keys.Text(
             "auto_config.intro_token",
             "",
@@ -26,6 +29,7 @@ internal static class AutoConfigKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoConfigConfig>]
     public static readonly ConfigKey<string> IntroTokenFile = Keys.Text(
             "auto_config.intro_token_file",
             "",
@@ -34,6 +38,7 @@ internal static class AutoConfigKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoConfigConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> ServerAddresses = Keys.List(
             "auto_config.server_addresses",
             "The servers that receive the auto_config request. Each item is an address with an optional port, or "
@@ -42,6 +47,7 @@ internal static class AutoConfigKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoConfigConfig>("DnsNames")]
     public static readonly ConfigKey<IReadOnlyList<string>> DnsSans = Keys.List(
             "auto_config.dns_sans",
             "Additional DNS names to request for the client agent's certificate."
@@ -49,6 +55,7 @@ internal static class AutoConfigKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoConfigConfig>("Addresses")]
     public static readonly ConfigKey<IReadOnlyList<string>> IPSans = Keys.List(
             "auto_config.ip_sans",
             "Additional IP addresses to request for the client agent's certificate."
@@ -56,6 +63,7 @@ internal static class AutoConfigKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoConfigConfig>("Authorizes")]
     public static readonly ConfigKey<bool> AuthorizationEnabled = Keys.Bool(
             "auto_config.authorization.enabled",
             false,
@@ -64,6 +72,7 @@ internal static class AutoConfigKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<AutoConfigConfig>("Assertions")]
     public static readonly ConfigKey<IReadOnlyList<string>> ClaimAssertions = Keys.List(
             "auto_config.authorization.static.claim_assertions",
             "Filter expressions that the JWT's claims must satisfy. ${node} stands for the node name of the client agent."

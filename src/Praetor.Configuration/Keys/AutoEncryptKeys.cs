@@ -7,6 +7,7 @@ internal static class AutoEncryptKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<AutoEncryptConfig>]
     public static readonly ConfigKey<bool> Tls = Keys.Bool(
             "auto_encrypt.tls",
             false,
@@ -15,6 +16,7 @@ internal static class AutoEncryptKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoEncryptConfig>("DnsNames")]
     public static readonly ConfigKey<IReadOnlyList<string>> DnsSan = Keys.List(
             "auto_encrypt.dns_san",
             "Additional DNS names to request for the client agent's certificate."
@@ -22,6 +24,7 @@ internal static class AutoEncryptKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoEncryptConfig>("Addresses")]
     public static readonly ConfigKey<IReadOnlyList<string>> IPSan = Keys.List(
             "auto_encrypt.ip_san",
             "Additional IP addresses to request for the client agent's certificate."
@@ -29,6 +32,7 @@ internal static class AutoEncryptKeys
         .ClientOnly()
         .HasEffect();
 
+    [Setting<AutoEncryptConfig>]
     public static readonly ConfigKey<bool> AllowTls = Keys.Bool(
             "auto_encrypt.allow_tls",
             false,

@@ -10,6 +10,7 @@ internal static class AutopilotKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<AutopilotSeed>]
     public static readonly ConfigKey<bool> CleanupDeadServers = Keys.Bool(
             "autopilot.cleanup_dead_servers",
             true,
@@ -18,6 +19,7 @@ internal static class AutopilotKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<AutopilotSeed>]
     public static readonly ConfigKey<GoDuration> LastContactThreshold = Keys.Duration(
             "autopilot.last_contact_threshold",
             "200ms",
@@ -27,6 +29,7 @@ internal static class AutopilotKeys
         .AtZero("tolerates no delay")
         .HasEffect();
 
+    [Setting<AutopilotSeed>]
     public static readonly ConfigKey<int> MaxTrailingLogs = Keys.Integer(
             "autopilot.max_trailing_logs",
             250,
@@ -36,6 +39,7 @@ internal static class AutopilotKeys
         .Explain("The minimum is 0.")
         .HasEffect();
 
+    [Setting<AutopilotSeed>]
     public static readonly ConfigKey<ulong> MinQuorum = Keys.Unsigned(
             "autopilot.min_quorum",
             0,
@@ -45,6 +49,7 @@ internal static class AutopilotKeys
         .Explain("0 means no minimum.")
         .HasEffect();
 
+    [Setting<AutopilotSeed>]
     public static readonly ConfigKey<GoDuration> ServerStabilizationTime = Keys.Duration(
             "autopilot.server_stabilization_time",
             "10s",

@@ -8,6 +8,7 @@ internal static class CheckKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<GoDuration> UpdateInterval = Keys.Duration(
             "check_update_interval",
             "5m",
@@ -17,6 +18,7 @@ internal static class CheckKeys
         .AtZero("means no delay")
         .HasEffect();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<int> OutputMaxSize = Keys.Integer(
             "check_output_max_size",
             4096,
@@ -26,6 +28,7 @@ internal static class CheckKeys
         .Explain("The minimum is 1.")
         .HasEffect();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<bool> DiscardOutput = Keys.Bool(
             "discard_check_output",
             false,
@@ -34,6 +37,7 @@ internal static class CheckKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<bool> EnableScripts = Keys.Bool(
             "enable_script_checks",
             false,
@@ -43,6 +47,7 @@ internal static class CheckKeys
         .Flag("enable-script-checks")
         .HasEffect();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<bool> EnableLocalScripts = Keys.Bool(
             "enable_local_script_checks",
             false,
@@ -51,6 +56,7 @@ internal static class CheckKeys
         .Flag("enable-local-script-checks")
         .HasEffect();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<GoDuration> DeregisterIntervalMin = Keys.Duration(
             "check_deregister_interval_min",
             "1m",
@@ -59,6 +65,7 @@ internal static class CheckKeys
         .Internal()
         .HasEffect();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<GoDuration> ReapInterval = Keys.Duration(
             "check_reap_interval",
             "30s",
@@ -67,6 +74,7 @@ internal static class CheckKeys
         .Internal()
         .HasEffect();
 
+    [Setting<ChecksConfig>]
     public static readonly ConfigKey<GoDuration> AntiEntropyInterval = Keys.Duration(
             "ae_interval",
             "1m",

@@ -9,6 +9,7 @@ internal static class ConnectKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<ConnectConfig>]
     public static readonly ConfigKey<bool> Enabled = Keys.Bool(
             "connect.enabled",
             true,
@@ -33,6 +34,7 @@ internal static class ConnectKeys
         .Secret()
         .HasEffect();
 
+    [Setting<ConnectConfig>]
     public static readonly ConfigKey<bool> MeshGatewayWanFederation = Keys.Bool(
             "connect.enable_mesh_gateway_wan_federation",
             false,
@@ -66,6 +68,7 @@ internal static class ConnectKeys
         )
         .Internal();
 
+    [Setting<ConnectConfig>("IsPeeringEnabled")]
     public static readonly ConfigKey<bool> PeeringEnabled = Keys.Bool(
             "peering.enabled",
             true,
@@ -88,6 +91,8 @@ internal static class ConnectKeys
         .ServerOnly()
         .HasEffect();
 
+    /// <remarks>The setting also applies to the agent's gateways.</remarks>
+    [Setting<ConnectConfig>("MergesServiceConfig")]
     public static readonly ConfigKey<bool> EnableCentralServiceConfig = Keys.Bool(
             "enable_central_service_config",
             true,

@@ -8,6 +8,7 @@ internal static class DnsKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<bool> AllowStale = Keys.Bool(
             "dns_config.allow_stale",
             true,
@@ -17,6 +18,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<GoDuration> MaxStale = Keys.Duration(
             "dns_config.max_stale",
             "87600h",
@@ -29,6 +31,7 @@ internal static class DnsKeys
         .AtZero("tolerates no staleness")
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<GoDuration> NodeTtl = Keys.Duration(
             "dns_config.node_ttl",
             "0s",
@@ -37,6 +40,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> ServiceTtl = Keys.Map(
             "dns_config.service_ttl",
             "The time to live (TTL) of DNS records for services. Each key is a service name, a prefix followed "
@@ -45,6 +49,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<bool> OnlyPassing = Keys.Bool(
             "dns_config.only_passing",
             false,
@@ -53,6 +58,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<bool> EnableTruncate = Keys.Bool(
             "dns_config.enable_truncate",
             false,
@@ -61,6 +67,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<bool> DisableCompression = Keys.Bool(
             "dns_config.disable_compression",
             false,
@@ -69,6 +76,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<int> UdpAnswerLimit = Keys.Integer(
             "dns_config.udp_answer_limit",
             3,
@@ -78,6 +86,7 @@ internal static class DnsKeys
         .Explain("The minimum is 0, which counts as 1.")
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<int> ARecordLimit = Keys.Integer(
             "dns_config.a_record_limit",
             0,
@@ -87,6 +96,7 @@ internal static class DnsKeys
         .Explain("The minimum is 0.")
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<string> RecursorStrategy = Keys.Text(
             "dns_config.recursor_strategy",
             "sequential",
@@ -96,6 +106,7 @@ internal static class DnsKeys
         .DefaultsIfEmpty()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<GoDuration> RecursorTimeout = Keys.Duration(
             "dns_config.recursor_timeout",
             "2s",
@@ -106,6 +117,7 @@ internal static class DnsKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<bool> NodeMetaTxt = Keys.Bool(
             "dns_config.enable_additional_node_meta_txt",
             true,
@@ -114,6 +126,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<int> SoaRefresh = Keys.Integer(
             "dns_config.soa.refresh",
             3600,
@@ -123,6 +136,7 @@ internal static class DnsKeys
         .Explain("The minimum is 0.")
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<int> SoaRetry = Keys.Integer(
             "dns_config.soa.retry",
             600,
@@ -132,6 +146,7 @@ internal static class DnsKeys
         .Explain("The minimum is 0.")
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<int> SoaExpire = Keys.Integer(
             "dns_config.soa.expire",
             86400,
@@ -141,6 +156,7 @@ internal static class DnsKeys
         .Explain("The minimum is 0.")
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<int> SoaMinTtl = Keys.Integer(
             "dns_config.soa.min_ttl",
             0,
@@ -151,6 +167,8 @@ internal static class DnsKeys
         .Explain("The minimum is 0.")
         .HasEffect();
 
+    /// <remarks>The cache serves the health of services and the results of prepared queries.</remarks>
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<bool> UseCache = Keys.Bool(
             "dns_config.use_cache",
             false,
@@ -159,6 +177,7 @@ internal static class DnsKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<DnsConfig>]
     public static readonly ConfigKey<GoDuration> CacheMaxAge = Keys.Duration(
             "dns_config.cache_max_age",
             "0s",

@@ -16,6 +16,7 @@ internal static class EncryptionKeys
         .Secret()
         .HasEffect();
 
+    [Setting<EncryptionConfig>]
     public static readonly ConfigKey<bool> VerifyIncoming = Keys.Bool(
             "encrypt_verify_incoming",
             true,
@@ -23,6 +24,7 @@ internal static class EncryptionKeys
         )
         .HasEffect();
 
+    [Setting<EncryptionConfig>]
     public static readonly ConfigKey<bool> VerifyOutgoing = Keys.Bool(
             "encrypt_verify_outgoing",
             true,
@@ -30,6 +32,7 @@ internal static class EncryptionKeys
         )
         .HasEffect();
 
+    [Setting<EncryptionConfig>]
     public static readonly ConfigKey<bool> DisableKeyringFile = Keys.Bool(
             "disable_keyring_file",
             false,
@@ -40,6 +43,7 @@ internal static class EncryptionKeys
         .InDev(true)
         .HasEffect();
 
+    [Setting<EncryptionConfig>]
     public static readonly ConfigKey<bool> EnableTlsForChecks = Keys.Bool(
             "enable_agent_tls_for_checks",
             false,

@@ -8,6 +8,7 @@ internal static class HttpKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> BlockEndpoints = Keys.List(
             "http_config.block_endpoints",
             "Path prefixes of the HTTP API for which the agent rejects every request with status 403. The agent also rejects "
@@ -15,6 +16,7 @@ internal static class HttpKeys
         )
         .HasEffect();
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> ResponseHeaders = Keys.Map(
             "http_config.response_headers",
             "HTTP headers that the agent adds to every response."
@@ -22,6 +24,7 @@ internal static class HttpKeys
         .KeepsValidHeaders()
         .HasEffect();
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> AllowWriteFrom = Keys.List(
             "http_config.allow_write_http_from",
             "The networks, in CIDR notation, from which the agent accepts HTTP write requests. An empty list "
@@ -30,6 +33,7 @@ internal static class HttpKeys
         .Flag("allow-write-http-from")
         .HasEffect();
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> AllowedHosts = Keys.List(
             "http_config.allowed_hosts",
             "The host names, without a port, that clients may send in the Host header. This prevents DNS "
@@ -40,6 +44,7 @@ internal static class HttpKeys
         )
         .HasEffect();
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<bool> UseCache = Keys.Bool(
             "http_config.use_cache",
             true,
@@ -91,6 +96,7 @@ internal static class HttpKeys
         "Ignored. Praetor accepts every KV key that Consul 1.16 accepts, as if this setting were true."
     );
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<GoDuration> DefaultQueryTime = Keys.Duration(
             "default_query_time",
             "300s",
@@ -101,6 +107,7 @@ internal static class HttpKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<GoDuration> MaxQueryTime = Keys.Duration(
             "max_query_time",
             "600s",
@@ -111,6 +118,7 @@ internal static class HttpKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<HttpConfig>]
     public static readonly ConfigKey<GoDuration> DiscoveryMaxStale = Keys.Duration(
             "discovery_max_stale",
             "0s",

@@ -8,6 +8,7 @@ internal static class InternalKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<InternalConfig>]
     public static readonly ConfigKey<double> CoordinateRateTarget = Keys.Fraction(
             "sync_coordinate_rate_target",
             64,
@@ -16,6 +17,7 @@ internal static class InternalKeys
         .Internal()
         .HasEffect();
 
+    [Setting<InternalConfig>]
     public static readonly ConfigKey<GoDuration> CoordinateIntervalMin = Keys.Duration(
             "sync_coordinate_interval_min",
             "15s",
@@ -24,6 +26,7 @@ internal static class InternalKeys
         .Internal()
         .HasEffect();
 
+    [Setting<InternalConfig>]
     public static readonly ConfigKey<int> CoordinateBatchSize = Keys.Integer(
             "consul.coordinate.update_batch_size",
             128,
@@ -32,6 +35,7 @@ internal static class InternalKeys
         .Internal()
         .HasEffect();
 
+    [Setting<InternalConfig>]
     public static readonly ConfigKey<int> CoordinateMaxBatches = Keys.Integer(
             "consul.coordinate.update_max_batches",
             5,
@@ -40,6 +44,7 @@ internal static class InternalKeys
         .Internal()
         .HasEffect();
 
+    [Setting<InternalConfig>]
     public static readonly ConfigKey<GoDuration> CoordinatePeriod = Keys.Duration(
             "consul.coordinate.update_period",
             "5s",

@@ -8,6 +8,7 @@ internal static class JoinKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> RetryJoin = Keys.List(
             "retry_join",
             "The addresses of agents to join at startup, or cloud auto-join strings. The agent retries until a "
@@ -17,6 +18,7 @@ internal static class JoinKeys
         .Template()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<GoDuration> RetryInterval = Keys.Duration(
             "retry_interval",
             "30s",
@@ -26,6 +28,7 @@ internal static class JoinKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<int> RetryMax = Keys.Integer(
             "retry_max",
             0,
@@ -35,6 +38,7 @@ internal static class JoinKeys
         .Flag("retry-max")
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> RetryJoinWan = Keys.List(
             "retry_join_wan",
             "The addresses of servers in other datacenters to join at startup. The server retries until a join succeeds."
@@ -44,6 +48,7 @@ internal static class JoinKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<GoDuration> RetryIntervalWan = Keys.Duration(
             "retry_interval_wan",
             "30s",
@@ -54,6 +59,7 @@ internal static class JoinKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<int> RetryMaxWan = Keys.Integer(
             "retry_max_wan",
             0,
@@ -63,6 +69,7 @@ internal static class JoinKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> PrimaryGateways = Keys.List(
             "primary_gateways",
             "The mesh gateways of the primary datacenter, as host:port or cloud auto-join strings. The default "
@@ -73,6 +80,7 @@ internal static class JoinKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<GoDuration> PrimaryGatewaysInterval = Keys.Duration(
             "primary_gateways_interval",
             "30s",
@@ -82,6 +90,7 @@ internal static class JoinKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<GoDuration> ReconnectTimeout = Keys.Duration(
             "reconnect_timeout",
             "0s",
@@ -89,6 +98,7 @@ internal static class JoinKeys
         )
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<GoDuration> ReconnectTimeoutWan = Keys.Duration(
             "reconnect_timeout_wan",
             "0s",
@@ -97,6 +107,7 @@ internal static class JoinKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<JoinConfig>]
     public static readonly ConfigKey<bool> RejoinAfterLeave = Keys.Bool(
             "rejoin_after_leave",
             false,

@@ -9,6 +9,7 @@ internal static class LimitKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<int> HttpMaxConnectionsPerClient = Keys.Integer(
             "limits.http_max_conns_per_client",
             200,
@@ -18,6 +19,7 @@ internal static class LimitKeys
         .AtZero("means no limit")
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<GoDuration> HttpsHandshakeTimeout = Keys.Duration(
             "limits.https_handshake_timeout",
             "5s",
@@ -27,6 +29,7 @@ internal static class LimitKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<GoDuration> RpcHandshakeTimeout = Keys.Duration(
             "limits.rpc_handshake_timeout",
             "5s",
@@ -37,6 +40,8 @@ internal static class LimitKeys
         .SetsTimer()
         .HasEffect();
 
+    /// <remarks>The wait of a blocking query does not count toward the timeout.</remarks>
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<GoDuration> RpcClientTimeout = Keys.Duration(
             "limits.rpc_client_timeout",
             "60s",
@@ -47,6 +52,7 @@ internal static class LimitKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<int> RpcMaxConnectionsPerClient = Keys.Integer(
             "limits.rpc_max_conns_per_client",
             100,
@@ -57,6 +63,8 @@ internal static class LimitKeys
         .AtZero("means no limit")
         .HasEffect();
 
+    /// <remarks>Every negative or infinite value means no limit.</remarks>
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<double> RpcRate = Keys.Fraction(
             "limits.rpc_rate",
             double.PositiveInfinity,
@@ -67,6 +75,7 @@ internal static class LimitKeys
         .Explain("0 allows only the first burst.")
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<int> RpcMaxBurst = Keys.Integer(
             "limits.rpc_max_burst",
             1000,
@@ -77,6 +86,7 @@ internal static class LimitKeys
         .DefaultsUnlessPositive()
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<string> RequestMode = Keys.Text(
             "limits.request_limits.mode",
             "disabled",
@@ -88,6 +98,8 @@ internal static class LimitKeys
         .DefaultsIfEmpty()
         .HasEffect();
 
+    /// <remarks>Every negative value means no limit.</remarks>
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<double> RequestReadRate = Keys.Fraction(
             "limits.request_limits.read_rate",
             -1,
@@ -98,6 +110,8 @@ internal static class LimitKeys
         .Explain("With 0, every request exceeds the limit.")
         .HasEffect();
 
+    /// <remarks>Every negative value means no limit.</remarks>
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<double> RequestWriteRate = Keys.Fraction(
             "limits.request_limits.write_rate",
             -1,
@@ -108,6 +122,7 @@ internal static class LimitKeys
         .Explain("With 0, every request exceeds the limit.")
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<ulong> KvMaxValueSize = Keys.Unsigned(
             "limits.kv_max_value_size",
             SizeLimits.Requests.KvValueBytes,
@@ -116,6 +131,7 @@ internal static class LimitKeys
         .Explain("0 allows only empty values.")
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<ulong> TxnMaxRequestLength = Keys.Unsigned(
             "limits.txn_max_req_len",
             SizeLimits.Requests.TxnBodyBytes,
@@ -124,6 +140,7 @@ internal static class LimitKeys
         .Explain("A value below `limits.kv_max_value_size`, such as 0, counts as that size.")
         .HasEffect();
 
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<GoDuration> QueueTimeout = Keys.Duration(
             "limits.queue_timeout",
             "10s",
@@ -159,6 +176,8 @@ internal static class LimitKeys
         .StartsAt(1)
         .HasEffect();
 
+    /// <remarks>All sidecars on a host share an address.</remarks>
+    [Setting<LimitsConfig>]
     public static readonly ConfigKey<int> GrpcMaxConnectionsPerClient = Keys.Integer(
             "limits.grpc_max_conns_per_client",
             1024,

@@ -8,6 +8,7 @@ internal static class LoggingKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<string> Level = Keys.Text(
             "log_level",
             "INFO",
@@ -19,10 +20,12 @@ internal static class LoggingKeys
         .Explain("An empty value is an error.")
         .HasEffect();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<bool> Json = Keys.Bool("log_json", false, "Writes each log line as a JSON object.")
         .Flag("log-json")
         .HasEffect();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<string> File = Keys.Text(
             "log_file",
             "",
@@ -31,6 +34,7 @@ internal static class LoggingKeys
         .Flag("log-file")
         .HasEffect();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<long> RotateBytes = Keys.Long(
             "log_rotate_bytes",
             0,
@@ -39,6 +43,7 @@ internal static class LoggingKeys
         .Flag("log-rotate-bytes")
         .HasEffect();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<GoDuration> RotateDuration = Keys.Duration(
             "log_rotate_duration",
             "24h",
@@ -48,6 +53,7 @@ internal static class LoggingKeys
         .DefaultsUnlessPositive()
         .HasEffect();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<int> RotateMaxFiles = Keys.Integer(
             "log_rotate_max_files",
             0,
@@ -56,6 +62,7 @@ internal static class LoggingKeys
         .Flag("log-rotate-max-files")
         .HasEffect();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<bool> EnableSyslog = Keys.Bool(
             "enable_syslog",
             false,
@@ -64,6 +71,7 @@ internal static class LoggingKeys
         .Flag("syslog")
         .HasEffect();
 
+    [Setting<LoggingConfig>]
     public static readonly ConfigKey<string> SyslogFacility = Keys.Text(
             "syslog_facility",
             "LOCAL0",

@@ -7,6 +7,8 @@ internal static class MachineKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    /// <remarks>The value is empty if this agent does not have the key.</remarks>
+    [Setting<MachinesConfig>]
     public static readonly ConfigKey<string> CAKeyFile = Keys.Text(
             "machines.ca_key_file",
             "",
@@ -16,6 +18,8 @@ internal static class MachineKeys
         .ServerOnly()
         .HasEffect();
 
+    /// <remarks>This was the cluster's gossip key at the time when this agent was set up.</remarks>
+    [Setting<MachinesConfig>]
     public static readonly ConfigKey<string> InitialGossipKey = Keys.Text(
             "machines.initial_gossip_key",
             "",
@@ -25,6 +29,7 @@ internal static class MachineKeys
         .Secret()
         .HasEffect();
 
+    [Setting<MachinesConfig>("RemembersServers")]
     public static readonly ConfigKey<bool> RememberServers = Keys.Bool(
             "machines.remember_servers",
             false,
@@ -32,6 +37,7 @@ internal static class MachineKeys
         )
         .HasEffect();
 
+    [Setting<MachinesConfig>("RestrictsRemoteChecks")]
     public static readonly ConfigKey<bool> RestrictRemoteChecks = Keys.Bool(
             "machines.restrict_remote_checks",
             false,
@@ -41,6 +47,8 @@ internal static class MachineKeys
         )
         .HasEffect();
 
+    /// <remarks>The agent gets that token from the servers.</remarks>
+    [Setting<MachinesConfig>("UsesClusterDnsToken")]
     public static readonly ConfigKey<bool> UseClusterDnsToken = Keys.Bool(
             "machines.use_cluster_dns_token",
             false,

@@ -8,6 +8,7 @@ internal static class NodeKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> Name = Keys.Text(
             "node_name",
             "",
@@ -17,6 +18,7 @@ internal static class NodeKeys
         .Explain("The name can have up to 512 characters.")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> Id = Keys.Text(
             "node_id",
             "",
@@ -25,6 +27,7 @@ internal static class NodeKeys
         .Flag("node-id")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> DisableHostId = Keys.Bool(
             "disable_host_node_id",
             true,
@@ -33,6 +36,7 @@ internal static class NodeKeys
         .Flag("disable-host-node-id")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> Meta = Keys.Map(
             "node_meta",
             "Up to 64 key/value pairs that describe the node. Queries can filter by this metadata."
@@ -41,6 +45,7 @@ internal static class NodeKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> Datacenter = Keys.Text(
             "datacenter",
             "dc1",
@@ -50,6 +55,7 @@ internal static class NodeKeys
         .Explain("The name can have up to 200 characters. An empty value is an error.")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> PrimaryDatacenter = Keys.Text(
             "primary_datacenter",
             "",
@@ -58,6 +64,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> Domain = Keys.Text(
             "domain",
             "consul.",
@@ -67,6 +74,7 @@ internal static class NodeKeys
         .Explain("An empty value means the root domain.")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> AltDomain = Keys.Text(
             "alt_domain",
             "",
@@ -75,6 +83,7 @@ internal static class NodeKeys
         .Flag("alt-domain")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> DataDirectory = Keys.Text(
             "data_dir",
             "",
@@ -84,6 +93,7 @@ internal static class NodeKeys
         .Flag("data-dir")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> Server = Keys.Bool(
             "server",
             false,
@@ -93,6 +103,7 @@ internal static class NodeKeys
         .InDev(true)
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> Bootstrap = Keys.Bool(
             "bootstrap",
             false,
@@ -101,6 +112,7 @@ internal static class NodeKeys
         .Flag("bootstrap")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<int> BootstrapExpect = Keys.Integer(
             "bootstrap_expect",
             0,
@@ -111,6 +123,7 @@ internal static class NodeKeys
         .Explain("The minimum is 0.")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> ReadReplica = Keys.Bool(
             "read_replica",
             false,
@@ -121,6 +134,7 @@ internal static class NodeKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> ServerName = Keys.Text(
             "server_name",
             "",
@@ -128,6 +142,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<GoDuration> ServerRejoinAgeMax = Keys.Duration(
             "server_rejoin_age_max",
             "168h",
@@ -137,6 +152,7 @@ internal static class NodeKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<int> Protocol = Keys.Integer(
             "protocol",
             2,
@@ -146,6 +162,7 @@ internal static class NodeKeys
         .DefaultsUnlessPositive()
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> PidFile = Keys.Text(
             "pid_file",
             "",
@@ -154,6 +171,7 @@ internal static class NodeKeys
         .Flag("pid-file")
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> Region = Keys.Text(
             "locality.region",
             "",
@@ -161,6 +179,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<string> Zone = Keys.Text(
             "locality.zone",
             "",
@@ -168,6 +187,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> LeaveOnTerminate = Keys.Bool(
             "leave_on_terminate",
             false,
@@ -176,6 +196,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> SkipLeaveOnInterrupt = Keys.Bool(
             "skip_leave_on_interrupt",
             false,
@@ -184,6 +205,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> AutoReload = Keys.Bool(
             "auto_reload_config",
             false,
@@ -198,6 +220,7 @@ internal static class NodeKeys
         "The names of Consul's experimental features to enable."
     );
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> EnableDebug = Keys.Bool(
             "enable_debug",
             false,
@@ -220,6 +243,7 @@ internal static class NodeKeys
         )
         .InDev(true);
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> DisableRemoteExec = Keys.Bool(
             "disable_remote_exec",
             true,
@@ -227,6 +251,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> DisableCoordinates = Keys.Bool(
             "disable_coordinates",
             false,
@@ -234,6 +259,7 @@ internal static class NodeKeys
         )
         .HasEffect();
 
+    [Setting<NodeConfig>]
     public static readonly ConfigKey<bool> DisableHttpCharacterFilter = Keys.Bool(
             "disable_http_unprintable_char_filter",
             false,

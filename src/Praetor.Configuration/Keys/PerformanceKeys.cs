@@ -8,6 +8,7 @@ internal static class PerformanceKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<PerformanceConfig>]
     public static readonly ConfigKey<int> RaftMultiplier = Keys.Integer(
             "performance.raft_multiplier",
             5,
@@ -19,6 +20,7 @@ internal static class PerformanceKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<PerformanceConfig>]
     public static readonly ConfigKey<GoDuration> LeaveDrainTime = Keys.Duration(
             "performance.leave_drain_time",
             "5s",
@@ -29,6 +31,7 @@ internal static class PerformanceKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<PerformanceConfig>]
     public static readonly ConfigKey<GoDuration> RpcHoldTimeout = Keys.Duration(
             "performance.rpc_hold_timeout",
             "7s",
@@ -37,6 +40,8 @@ internal static class PerformanceKeys
         .SetsTimer()
         .HasEffect();
 
+    /// <remarks>A connection gets a ping when it has been idle for this time.</remarks>
+    [Setting<PerformanceConfig>]
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveInterval = Keys.Duration(
             "performance.grpc_keepalive_interval",
             "30s",
@@ -46,6 +51,7 @@ internal static class PerformanceKeys
         .CapsAt(KeyRanges.TimerMax)
         .HasEffect();
 
+    [Setting<PerformanceConfig>]
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveTimeout = Keys.Duration(
             "performance.grpc_keepalive_timeout",
             "20s",
@@ -56,6 +62,7 @@ internal static class PerformanceKeys
         .CapsAt(KeyRanges.TimerMax)
         .HasEffect();
 
+    [Setting<PerformanceConfig>("SharesReads")]
     public static readonly ConfigKey<bool> ShareReads = Keys.Bool(
             "performance.share_reads",
             true,
@@ -82,6 +89,7 @@ internal static class PerformanceKeys
         .ServerOnly()
         .HasEffect();
 
+    [Setting<PerformanceConfig>("UsesStreams")]
     public static readonly ConfigKey<bool> UseStreamingBackend = Keys.Bool(
             "use_streaming_backend",
             true,
@@ -90,6 +98,7 @@ internal static class PerformanceKeys
         )
         .HasEffect();
 
+    [Setting<PerformanceConfig>("ServesStreams")]
     public static readonly ConfigKey<bool> RpcEnableStreaming = Keys.Bool(
             "rpc.enable_streaming",
             true,

@@ -53,6 +53,7 @@ internal static class PortsKeys
         .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> SerfLan = Keys.Integer(
             "ports.serf_lan",
             8301,
@@ -62,6 +63,7 @@ internal static class PortsKeys
         .Explain("The range is from 1 to 65535.")
         .HasEffect();
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> SerfWan = Keys.Integer(
             "ports.serf_wan",
             8302,
@@ -72,6 +74,7 @@ internal static class PortsKeys
         .Explain("0 also disables the listener. The maximum is 65535.")
         .HasEffect();
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> Server = Keys.Integer(
             "ports.server",
             8300,
@@ -82,18 +85,22 @@ internal static class PortsKeys
         .Explain("The range is from 1 to 65535.")
         .HasEffect();
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> ProxyMin = Keys.Integer(
         "ports.proxy_min_port",
         20000,
         "First port for managed proxies, which no longer exist."
     );
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> ProxyMax = Keys.Integer(
         "ports.proxy_max_port",
         20255,
         "Last port for managed proxies, which no longer exist."
     );
 
+    /// <remarks>0 disables the assignment.</remarks>
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> SidecarMin = Keys.Integer(
             "ports.sidecar_min_port",
             21000,
@@ -102,6 +109,7 @@ internal static class PortsKeys
         .StartsAt(0)
         .HasEffect();
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> SidecarMax = Keys.Integer(
             "ports.sidecar_max_port",
             21255,
@@ -111,6 +119,7 @@ internal static class PortsKeys
         .CapsAt(65535)
         .HasEffect();
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> ExposeMin = Keys.Integer(
             "ports.expose_min_port",
             21500,
@@ -119,6 +128,7 @@ internal static class PortsKeys
         .StartsAt(0)
         .HasEffect();
 
+    [Setting<PortsConfig>]
     public static readonly ConfigKey<int> ExposeMax = Keys.Integer(
             "ports.expose_max_port",
             21755,

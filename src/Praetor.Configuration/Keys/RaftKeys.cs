@@ -8,6 +8,7 @@ internal static class RaftKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<RaftConfig>]
     public static readonly ConfigKey<int> Protocol = Keys.Integer(
             "raft_protocol",
             3,
@@ -15,6 +16,7 @@ internal static class RaftKeys
         )
         .Flag("raft-protocol");
 
+    [Setting<RaftConfig>]
     public static readonly ConfigKey<int> SnapshotThreshold = Keys.Integer(
             "raft_snapshot_threshold",
             16384,
@@ -25,6 +27,7 @@ internal static class RaftKeys
         .DefaultsUnlessPositive()
         .HasEffect();
 
+    [Setting<RaftConfig>]
     public static readonly ConfigKey<GoDuration> SnapshotInterval = Keys.Duration(
             "raft_snapshot_interval",
             "30s",
@@ -36,6 +39,7 @@ internal static class RaftKeys
         .SetsTimer()
         .HasEffect();
 
+    [Setting<RaftConfig>]
     public static readonly ConfigKey<int> TrailingLogs = Keys.Integer(
             "raft_trailing_logs",
             10240,
@@ -53,12 +57,14 @@ internal static class RaftKeys
         "Ignored. You cannot disable Raft's pre-vote in Praetor."
     );
 
+    [Setting<RaftConfig>]
     public static readonly ConfigKey<string> LogStoreBackend = Keys.Text(
         "raft_logstore.backend",
         "default",
         "Accepts default, boltdb or wal. Praetor always uses its own log format."
     );
 
+    [Setting<RaftConfig>]
     public static readonly ConfigKey<bool> DisableLogCache = Keys.Bool(
             "raft_logstore.disable_log_cache",
             false,
@@ -90,6 +96,7 @@ internal static class RaftKeys
         "Ignored. Praetor does not use BoltDB."
     );
 
+    [Setting<RaftConfig>]
     public static readonly ConfigKey<int> SegmentSizeMegabytes = Keys.Integer(
             "raft_logstore.wal.segment_size_mb",
             16,

@@ -9,6 +9,7 @@ internal static class TelemetryKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    [Setting<TelemetryConfig>("Prefix")]
     public static readonly ConfigKey<string> MetricsPrefix = Keys.Text(
             "telemetry.metrics_prefix",
             "consul",
@@ -24,6 +25,7 @@ internal static class TelemetryKeys
         )
         .HasEffect();
 
+    [Setting<TelemetryConfig>("PrefixRules")]
     public static readonly ConfigKey<IReadOnlyList<string>> PrefixFilter = Keys.List(
             "telemetry.prefix_filter",
             "Prefixes of metric names to include (+) or exclude (-), such as -consul.raft."
@@ -31,6 +33,7 @@ internal static class TelemetryKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<TelemetryConfig>("AllowsByDefault")]
     public static readonly ConfigKey<bool> FilterDefault = Keys.Bool(
             "telemetry.filter_default",
             true,
@@ -38,6 +41,7 @@ internal static class TelemetryKeys
         )
         .HasEffect();
 
+    [Setting<TelemetryConfig>]
     public static readonly ConfigKey<string> StatsdAddress = Keys.Text(
             "telemetry.statsd_address",
             "",
@@ -45,6 +49,7 @@ internal static class TelemetryKeys
         )
         .HasEffect();
 
+    [Setting<TelemetryConfig>]
     public static readonly ConfigKey<string> StatsiteAddress = Keys.Text(
             "telemetry.statsite_address",
             "",
@@ -52,6 +57,7 @@ internal static class TelemetryKeys
         )
         .HasEffect();
 
+    [Setting<TelemetryConfig>]
     public static readonly ConfigKey<string> DogstatsdAddress = Keys.Text(
             "telemetry.dogstatsd_addr",
             "",
@@ -59,6 +65,7 @@ internal static class TelemetryKeys
         )
         .HasEffect();
 
+    [Setting<TelemetryConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> DogstatsdTags = Keys.List(
             "telemetry.dogstatsd_tags",
             "Tags, as name:value, that the agent adds to every metric that it sends to DogStatsD."
@@ -73,6 +80,7 @@ internal static class TelemetryKeys
         )
         .HasEffect();
 
+    [Setting<TelemetryConfig>("RetriesFailedConnection")]
     public static readonly ConfigKey<bool> RetryFailedConnection = Keys.Bool(
             "telemetry.retry_failed_connection",
             true,
@@ -80,6 +88,7 @@ internal static class TelemetryKeys
         )
         .HasEffect();
 
+    [Setting<TelemetryConfig>("MeasuresHost")]
     public static readonly ConfigKey<bool> EnableHostMetrics = Keys.Bool(
             "telemetry.enable_host_metrics",
             false,

@@ -17,6 +17,7 @@ internal static class UiKeys
         .InDev(true)
         .HasEffect();
 
+    [Setting<UiConfig>]
     public static readonly ConfigKey<string> Directory = Keys.Text(
             "ui_config.dir",
             "",
@@ -25,6 +26,7 @@ internal static class UiKeys
         .Flag("ui-dir")
         .HasEffect();
 
+    [Setting<UiConfig>]
     public static readonly ConfigKey<string> ContentPath = Keys.Text(
             "ui_config.content_path",
             "/ui/",
@@ -34,6 +36,7 @@ internal static class UiKeys
         .DefaultsIfEmpty()
         .HasEffect();
 
+    [Setting<UiConfig>]
     public static readonly ConfigKey<string> MetricsProvider = Keys.Text(
             "ui_config.metrics_provider",
             "",
@@ -42,6 +45,8 @@ internal static class UiKeys
         .Reloads()
         .HasEffect();
 
+    /// <remarks>The scripts are for Consul's web UI.</remarks>
+    [Setting<UiConfig>]
     public static readonly ConfigKey<IReadOnlyList<string>> MetricsProviderFiles = Keys.List(
             "ui_config.metrics_provider_files",
             "JavaScript files that implement a custom metrics provider for the web UI."
@@ -49,6 +54,7 @@ internal static class UiKeys
         .Reloads()
         .HasEffect();
 
+    [Setting<UiConfig>]
     public static readonly ConfigKey<string> MetricsProviderOptions = Keys.Text(
             "ui_config.metrics_provider_options_json",
             "",
@@ -57,6 +63,8 @@ internal static class UiKeys
         .Reloads()
         .HasEffect();
 
+    /// <remarks>An empty value disables the metrics proxy.</remarks>
+    [Setting<UiConfig>("MetricsProxyUrl")]
     public static readonly ConfigKey<string> MetricsProxyBaseUrl = Keys.Text(
             "ui_config.metrics_proxy.base_url",
             "",
@@ -80,6 +88,8 @@ internal static class UiKeys
         .Reloads()
         .HasEffect();
 
+    /// <remarks>Each key is the kind of page that shows the link: <c>service</c>.</remarks>
+    [Setting<UiConfig>]
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> DashboardUrlTemplates = Keys.Map(
             "ui_config.dashboard_url_templates",
             "URL templates for links from the web UI to your own dashboards."

@@ -438,15 +438,9 @@ internal sealed class ProxyCommand : ApiCommand
     }
 
     private LoggingConfig BuildLoggingConfig() =>
-        new()
+        LoggingConfig.Default with
         {
             Level = _logLevel.Value,
             Json = _logsJson.Value,
-            File = "",
-            RotateBytes = 0,
-            RotateDuration = default,
-            RotateMaxFiles = 0,
-            EnableSyslog = false,
-            SyslogFacility = "",
         };
 }
