@@ -32,6 +32,10 @@ public sealed class RecordCodecGenerator : IIncrementalGenerator
             .Where(static record => !record.IsWire);
         context.RegisterSourceOutput(wire, Write);
         context.RegisterSourceOutput(jsonOnly, Write);
+        context.RegisterSourceOutput(
+            wire.Collect().Combine(FeatureWalk.FindOwners(context.SyntaxProvider).Collect()),
+            static (output, input) => FeatureWalk.Write(output, input.Left, input.Right)
+        );
     }
 
     private static void Write(SourceProductionContext context, RecordModel record)

@@ -99,10 +99,11 @@ public static class ClusterFeatures
         Since<ApiGatewayListener>(V1, "Default", it => it.Default?.Jwt is not null),
         Since<ApiGatewayListener>(V1, "Override", it => it.Override?.Jwt is not null),
         Since<ApiGatewayListener>(Consul122, "MaxRequestHeadersKB", it => it.MaxRequestHeadersKB is not null),
-        Since<EntryReference>(
+        Since<ApiGatewayTls>(
             Consul1192,
             "file-system-certificate",
-            it => it.Kind == ConfigEntryKinds.FileSystemCertificate
+            it =>
+                it.Certificates?.Any(certificate => certificate.Kind == ConfigEntryKinds.FileSystemCertificate) == true
         ),
         Since<HttpFilters>(Consul1192, "RetryFilter", it => it.RetryFilter is not null),
         Since<HttpFilters>(Consul1192, "TimeoutFilter", it => it.TimeoutFilter is not null),
@@ -120,8 +121,9 @@ public static class ClusterFeatures
     private static bool FollowsUnnamedSessions(HealthCheck? check) =>
         check is { Type: "session", Definition.SessionName: "" };
 
-    private static bool Stores(string verb) => verb is TxnVerb.Set or TxnVerb.Cas;
+    internal static bool Stores(string verb) => verb is TxnVerb.Set or TxnVerb.Cas;
 
+    /// <summary>Praetor.Generators reads the type argument of each call, and generates the search for that type.</summary>
     private static ClusterFeature Since<T>(FeatureLevel level, string name, Func<T, bool> isUsedBy) =>
         new(level, name, typeof(T), record => isUsedBy((T)record));
 

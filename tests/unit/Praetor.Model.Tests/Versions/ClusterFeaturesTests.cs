@@ -95,6 +95,37 @@ public sealed class ClusterFeaturesTests
             static it => Assert.True(it.Level > FeatureLevel.Consul116 && it.Level <= FeatureLevel.AllFeatures)
         );
 
+    [Fact]
+    public void Search_is_generated_for_the_owner_of_every_feature() =>
+        Assert.All(
+            ClusterFeatures.All.Where(static it => it.Owner != typeof(ConfigEntry)),
+            static it => Assert.True(it.Owner.IsAssignableTo(typeof(ISearchedRecord)), it.Owner.Name)
+        );
+
+    [Fact]
+    public void Operation_that_stores_nothing_uses_no_feature()
+    {
+        var service = new NodeService { Ports = [new() { Name = "http", Port = 80 }] };
+        var check = new HealthCheck { Definition = new() { SessionName = "esm" } };
+        object[] records =
+        [
+            new TxnServiceOp { Verb = TxnVerb.Delete, Service = service },
+            new TxnCheckOp { Verb = TxnVerb.Delete, Check = check },
+            new PreparedQueryRequest
+            {
+                Op = PreparedQueryOp.Delete,
+                Query = new() { Service = new() { SamenessGroup = "shop" } },
+            },
+            new IntentionRequest
+            {
+                Op = IntentionRequest.Delete,
+                Intention = new(new Intention { SourceSamenessGroup = "shop" }),
+            },
+        ];
+
+        Assert.All(records, static it => Assert.Null(FeatureSearch.In(it)));
+    }
+
     /// <summary>The lists come from the writes that Consul 1.19.2 and 1.22 have accepted and stored.</summary>
     [Theory]
     [InlineData(
