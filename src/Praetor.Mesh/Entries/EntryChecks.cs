@@ -1,7 +1,9 @@
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Entries;
 
@@ -75,13 +77,18 @@ public static class EntryChecks
     }
 
     private static string? ValidateKind(EntrySet entries, ConfigEntry entry) =>
-        entry.Kind switch
+        ConfigEntryKinds.FindWritable(entry.Kind)?.EmptyRecord switch
         {
-            ConfigEntryKinds.ServiceDefaults or ConfigEntryKinds.ProxyDefaults => ValidateMutualTls(entries, entry),
-            ConfigEntryKinds.IngressGateway => ValidateUniqueName(entries, entry, ConfigEntryKinds.TerminatingGateway),
-            ConfigEntryKinds.TerminatingGateway => ValidateUniqueName(entries, entry, ConfigEntryKinds.IngressGateway),
-            ConfigEntryKinds.ServiceIntentions => ValidateProvidersExist(entries, entry),
-            _ => null,
+            ServiceDefaults or ProxyDefaults => ValidateMutualTls(entries, entry),
+            IngressGateway => ValidateUniqueName(entries, entry, ConfigEntryKinds.TerminatingGateway),
+            TerminatingGateway => ValidateUniqueName(entries, entry, ConfigEntryKinds.IngressGateway),
+            ServiceIntentions => ValidateProvidersExist(entries, entry),
+            // Do not add a default case. Without one, a new kind does not compile until it is listed here.
+            ServiceRouter or ServiceSplitter or ServiceResolver or MeshConfig or ExportedServices => null,
+            ApiGateway or BoundApiGateway or HttpRoute or TcpRoute => null,
+            InlineCertificate or FileSystemCertificate or JwtProvider or SamenessGroup => null,
+            // Only a newer Consul knows the kind.
+            null => null,
         };
 
     /// <summary>A config entry that is already permissive may remain permissive.</summary>

@@ -12,6 +12,12 @@ public abstract class ConfigEntryKind(string name)
 {
     public string Name { get; } = name;
 
+    /// <summary>
+    /// The record of this kind with no field set. Switch on its type where every kind needs a decision. Unlike
+    /// <see cref="Decode"/>, this cannot fail for a stored config entry that has fields of the wrong types.
+    /// </summary>
+    public abstract ConfigEntryRecord EmptyRecord { get; }
+
     /// <summary>Reads a config entry from a file or a request body.</summary>
     /// <param name="text">The text as a tree, without the kind.</param>
     /// <param name="errors">Receives the decoding errors.</param>
@@ -39,8 +45,10 @@ public abstract class ConfigEntryKind(string name)
 
 /// <summary>Implements a kind with its record type.</summary>
 internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
-    where T : class, IConfigEntryRecord<T>
+    where T : ConfigEntryRecord, IConfigEntryRecord<T>, new()
 {
+    public override ConfigEntryRecord EmptyRecord { get; } = new T();
+
     public override ConfigEntry Read(ObjectNode text, out DecodeErrors errors) =>
         ConfigEntry.Create(Name, WeakDecoder.Read<T>(text, out errors, IsEmptyAndUnsupported));
 

@@ -3,7 +3,10 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>The fields that all kinds of config entries share. They follow the kind's own fields.</summary>
-public abstract record ConfigEntryRecord : IRaftIndexed
+/// <remarks>
+/// The hierarchy is closed, so a switch that has no default case does not compile until it names every kind.
+/// </remarks>
+public closed record ConfigEntryRecord : IRaftIndexed
 {
     /// <summary>
     /// Your own key/value pairs. There can be up to 64 pairs, with keys of up to 128 characters and values of up to 512

@@ -39,23 +39,27 @@ internal sealed class EntryParts(RenderContext context)
     private readonly RbacRules _rules = new(context, subject: "", issuers: null);
 
     public IEnumerable<EntryPart> List(ConfigEntry entry) =>
-        entry.Kind switch
+        ConfigEntryKinds.FindWritable(entry.Kind)?.EmptyRecord switch
         {
-            ConfigEntryKinds.ServiceRouter => ListEach("Routes", entry.As<ServiceRouter>().Routes, List),
-            ConfigEntryKinds.ServiceSplitter => Each(
+            ServiceRouter => ListEach("Routes", entry.As<ServiceRouter>().Routes, List),
+            ServiceSplitter => Each(
                 "Splits",
                 entry.As<ServiceSplitter>().Splits,
                 static it => EnvoyRules.Checked(ChainRoutes.BuildSplits([new(AnyCluster, 100, it)]))
             ),
-            ConfigEntryKinds.ServiceResolver => List(entry.As<ServiceResolver>()),
-            ConfigEntryKinds.ServiceIntentions => List(entry.As<ServiceIntentions>()),
-            ConfigEntryKinds.ServiceDefaults => List(entry.As<ServiceDefaults>()),
-            ConfigEntryKinds.ProxyDefaults => List(entry.As<ProxyDefaults>()),
-            ConfigEntryKinds.JwtProvider => List(entry.As<JwtProvider>()),
-            ConfigEntryKinds.IngressGateway => List(entry.As<IngressGateway>()),
-            ConfigEntryKinds.ApiGateway => ListEach("Listeners", entry.As<ApiGateway>().Listeners, List),
-            ConfigEntryKinds.HttpRoute => ListEach("Rules", entry.As<HttpRoute>().Rules, List),
-            _ => [],
+            ServiceResolver => List(entry.As<ServiceResolver>()),
+            ServiceIntentions => List(entry.As<ServiceIntentions>()),
+            ServiceDefaults => List(entry.As<ServiceDefaults>()),
+            ProxyDefaults => List(entry.As<ProxyDefaults>()),
+            JwtProvider => List(entry.As<JwtProvider>()),
+            IngressGateway => List(entry.As<IngressGateway>()),
+            ApiGateway => ListEach("Listeners", entry.As<ApiGateway>().Listeners, List),
+            HttpRoute => ListEach("Rules", entry.As<HttpRoute>().Rules, List),
+            // Do not add a default case. Without one, a new kind does not compile until it is listed here.
+            MeshConfig or TerminatingGateway or TcpRoute or BoundApiGateway => [],
+            InlineCertificate or FileSystemCertificate or ExportedServices or SamenessGroup => [],
+            // Only a newer Consul knows the kind.
+            null => [],
         };
 
     private IEnumerable<EntryPart> List(string path, ServiceRoute route) =>
