@@ -61,6 +61,21 @@ test('a conflict on a config entry shows both versions and keeps the draft', asy
   await button(page, 'Review').click();
   await submit(page).click();
   await expect(card(page, 'What they changed').locator('ins')).toContainText('theirs');
+
+  // Only check-and-set can notice a write between the form's last read and its own write.
+  await page.route(
+    '**/v1/config?*',
+    (route) => clusters.put('/v1/config', entry('third')).then(() => route.continue()),
+    { times: 1 },
+  );
+  await accept(page);
+  await submit(page).click();
+  await expect(dialog(page)).toContainText(
+    'Nothing was changed, because someone else has just changed this config entry',
+  );
+  expect(await clusters.get('/v1/config/service-defaults/rare')).toMatchObject(entry('third'));
+  await submit(page).click();
+  await expect(card(page, 'What they changed').locator('ins')).toContainText('third');
   await accept(page);
   await submit(page).click();
   await expect(dialog(page)).toBeHidden();

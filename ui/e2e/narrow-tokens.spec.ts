@@ -159,11 +159,13 @@ test('a draft is hidden from a token that may not read its key', async ({ page, 
 });
 
 test('the keyring appears by itself after its request has failed', async ({ page, clusters }) => {
+  // A list of members would repeat the request too.
+  await page.route('**/v1/agent/members*', (route) => route.fulfill({ status: 500, body: 'No members' }));
   await page.route('**/v1/operator/keyring*', (route) =>
     route.fulfill({ status: 500, body: '2/3 nodes reported success' }),
   );
   await openSecured(page, clusters, 'dc1/encryption');
   await expect(card(page, 'Gossip keyring')).toContainText('2/3 nodes');
-  await page.unrouteAll();
+  await page.unroute('**/v1/operator/keyring*');
   await expect(card(page, 'Gossip keyring')).toContainText(/WAN.*Installed on 2 of 2/);
 });
