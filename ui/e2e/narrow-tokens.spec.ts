@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { type Clusters, managementSecret, until } from './clusters/Clusters';
 import { webSecret } from './clusters/secured';
 import { expect, expectLoaded, openSecured, test } from './fixtures';
-import { button, card } from './locators';
+import { button, card, row, submit } from './locators';
 
 const main = (page: Page) => page.getByRole('main');
 
@@ -48,11 +48,12 @@ async function createToken(
   return JSON.parse(await clusters.secured.put(`/v1/acl/token?dc=${dc}`, fields));
 }
 
-async function signIn(page: Page, secret: string) {
+async function signIn(page: Page, secret: string, isRemembered = false) {
   await page
     .getByRole('banner')
     .getByRole('button', { name: /^Sign(ed)? in/ })
     .press('Enter');
+  await page.getByLabel('Remember in this browser').setChecked(isRemembered);
   await page.getByLabel('Secret ID').fill(secret);
   await page.keyboard.press('Enter');
   await expect(button(page, 'Signed in')).toBeVisible();
@@ -61,6 +62,17 @@ async function signIn(page: Page, secret: string) {
 async function signOut(page: Page) {
   await button(page, 'Signed in').press('Enter');
   await button(page, 'Sign out').press('Enter');
+}
+
+/** Leaves the tab signed in, with the Undo of a deletion. */
+async function holdUndo(page: Page, clusters: Clusters, isRemembered = false) {
+  await clusters.secured.putKeys([['doomed/key', 'old']]);
+  await openSecured(page, clusters, 'dc1/kv/doomed/', '');
+  await signIn(page, managementSecret, isRemembered);
+  await button(page, 'Delete').press('Enter');
+  await expect(submit(page)).toHaveText('Delete 1 key');
+  await submit(page).click();
+  await expect(button(page, 'Undo')).toBeVisible();
 }
 
 for (const hasToken of [true, false])
@@ -147,6 +159,49 @@ test('signing out removes values and drafts from every tab, and a reload does no
   await expect(main(page)).not.toContainText('hunter2');
   await page.reload();
   await expect(main(page)).toContainText('You are not signed in');
+});
+
+test('signing out asks before it discards the Undo of another tab', async ({ page, context, clusters }) => {
+  await holdUndo(page, clusters, true);
+  const other = await context.newPage();
+  await openSecured(other, clusters, 'dc1/nodes', '');
+  const questions: string[] = [];
+  other.on('dialog', (dialog) => (questions.push(dialog.message()) === 1 ? dialog.dismiss() : dialog.accept()));
+  await signOut(other);
+  expect(questions).toEqual([expect.stringContaining('no longer undo')]);
+  await expect(button(page, 'Undo')).toBeVisible();
+
+  await button(other, 'Sign out').press('Enter');
+  await expect(main(page)).toContainText('You are not signed in');
+  await expect(button(page, 'Undo')).toHaveCount(0);
+  await signIn(other, managementSecret);
+  await signOut(other);
+  expect(questions).toHaveLength(2);
+});
+
+test('signing out does not ask about the Undo of a closed tab', async ({ page, context, clusters }) => {
+  await holdUndo(page, clusters, true);
+  const other = await context.newPage();
+  await openSecured(other, clusters, 'dc1/nodes', '');
+  page.on('dialog', (dialog) => dialog.accept());
+  await Promise.all([page.waitForEvent('close'), page.close({ runBeforeUnload: true })]);
+  // Playwright would reply to a question with Cancel.
+  await signOut(other);
+  await expect(main(other)).toContainText('You are not signed in');
+});
+
+test('an Undo outlasts a new token in another tab, until that tab signs out', async ({ page, context, clusters }) => {
+  await holdUndo(page, clusters, true);
+  const other = await context.newPage();
+  await openSecured(other, clusters, 'dc1/nodes', '');
+  await signIn(other, webSecret, true);
+  await expect(main(page)).toContainText('You are not signed in');
+  await expect(button(page, 'Undo')).toBeVisible();
+
+  other.on('dialog', (dialog) => dialog.accept());
+  await expect(other.getByRole('dialog')).toBeHidden();
+  await signOut(other);
+  await expect(button(page, 'Undo')).toHaveCount(0);
 });
 
 test('a draft is hidden from a token that may not read its key', async ({ page, clusters }) => {

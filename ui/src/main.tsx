@@ -4,10 +4,12 @@ import './design/controls.css';
 import './design/surfaces.css';
 import { createRoot } from 'react-dom/client';
 import { forgetTokenWithOtherTabs } from './api/token';
+import { guardUndo } from './kv/actions/heldUndo';
 import { App } from './shell/App';
 import { finishOidcLogin } from './signin/oidc';
 
 forgetTokenWithOtherTabs();
+guardUndo();
 
 const root = document.getElementById('root');
 

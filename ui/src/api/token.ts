@@ -19,18 +19,27 @@ export const signOuts = createStore(0);
 
 let otherTabs: BroadcastChannel | undefined;
 
-/** Signs out when another tab signs out of the same token, or replaces it as the remembered token. */
+/** Whether this tab has no token because another tab has removed or replaced the remembered token. */
+let hasLostToken = false;
+
+/**
+ * Signs out when another tab signs out of the same token. If another tab only replaces the remembered token, this tab
+ * forgets the token, but keeps its drafts until the next sign-out in any tab.
+ */
 export function forgetTokenWithOtherTabs() {
   otherTabs = new BroadcastChannel(`praetor.${storedName}`);
-  otherTabs.onmessage = ({ data }) => data === token.get() && forgetHere();
+  otherTabs.onmessage = ({ data }) => (data === token.get() || hasLostToken) && signOutHere();
   addEventListener('storage', ({ oldValue }) => {
-    if (oldValue === token.get() && oldValue !== recall(storedName)) forgetHere();
+    if (oldValue !== token.get() || oldValue === recall(storedName)) return;
+    forgetHere();
+    hasLostToken = true;
   });
 }
 
 export function setToken(secret: string, isRemembered: boolean, home = settings.LocalDatacenter) {
   store('localStorage', isRemembered ? secret : '', home);
   store('sessionStorage', isRemembered ? '' : secret, home);
+  hasLostToken = false;
   tokenHome.set(home);
   token.set(secret);
 }
@@ -39,14 +48,19 @@ export function setToken(secret: string, isRemembered: boolean, home = settings.
 export function signOut() {
   otherTabs?.postMessage(token.get());
   store('localStorage', '', '');
+  signOutHere();
+}
+
+function signOutHere() {
   forgetHere();
+  hasLostToken = false;
+  signOuts.set(signOuts.get() + 1);
 }
 
 function forgetHere() {
   store('sessionStorage', '', '');
   tokenHome.set(settings.LocalDatacenter);
   token.set('');
-  signOuts.set(signOuts.get() + 1);
 }
 
 function store(place: 'localStorage' | 'sessionStorage', secret: string, home: string) {

@@ -6,7 +6,7 @@ import { Card } from '../design/Card';
 import { Properties } from '../design/Properties';
 import { toast } from '../design/Toasts';
 import { formatDate } from '../i18n/format';
-import { holdsOldValues } from '../kv/actions/operations';
+import { isUndoHeldInAnyTab } from '../kv/actions/heldUndo';
 import { useText } from './messages';
 import { closeTokenDialog, destroyLoginToken, useSelf } from './session';
 
@@ -15,7 +15,7 @@ export function SignedIn() {
   const { data: self, error } = useSelf();
 
   function leave() {
-    if (holdsOldValues() && !confirm(t.losesUndo)) return;
+    if (isUndoHeldInAnyTab() && !confirm(t.losesUndo)) return;
     closeTokenDialog();
     const [secret, home] = [token.get(), tokenHome.get()];
     signOut();

@@ -4,7 +4,7 @@ import { settings } from '../api/settings';
 import { signOut, token, tokenHome } from '../api/token';
 import { Confirm } from '../design/Confirm';
 import { toast } from '../design/Toasts';
-import { holdsOldValues } from '../kv/actions/operations';
+import { isUndoHeldInAnyTab } from '../kv/actions/heldUndo';
 import { useText } from './messages';
 import { OidcButtons } from './OidcButtons';
 import { SignedIn } from './SignedIn';
@@ -29,7 +29,7 @@ export function TokenDialog({ dc }: { dc: string }) {
   }
 
   function forget() {
-    if (holdsOldValues() && !confirm(t.losesUndo)) return;
+    if (isUndoHeldInAnyTab() && !confirm(t.losesUndo)) return;
     signOut();
     closeTokenDialog();
   }

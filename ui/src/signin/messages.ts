@@ -29,7 +29,8 @@ export const useText = defineMessages(
       'The token is sent with every request. Unless you choose to remember it, it is forgotten when you close this tab.',
     onlyIn: (home: string, dc: string) =>
       `This token is valid only in ${home}. In ${dc}, pages show only what may be read without a token.`,
-    losesUndo: 'Sign out? You can then no longer undo your changes of keys, or download their old values.',
+    losesUndo:
+      'Sign out? You can then no longer undo your changes of keys, or download their old values, in any tab that uses this token.',
   },
   {
     title: '访问令牌',
@@ -56,6 +57,6 @@ export const useText = defineMessages(
     forget: '清除当前令牌',
     explanation: '每个请求都会携带此令牌。除非选择记住，否则关闭标签页后令牌即被清除。',
     onlyIn: (home, dc) => `此令牌仅在 ${home} 中有效。在 ${dc} 中，页面仅显示无需令牌即可读取的内容。`,
-    losesUndo: '要退出登录吗？之后将无法撤销对键的更改，也无法下载旧值。',
+    losesUndo: '要退出登录吗？之后，使用此令牌的所有标签页都将无法撤销对键的更改，也无法下载旧值。',
   },
 );

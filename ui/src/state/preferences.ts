@@ -12,6 +12,17 @@ export function recall(name: string, place: Place = 'localStorage'): string | nu
   }
 }
 
+/** The names in `localStorage` that start with the prefix. */
+export function listNames(prefix: string): string[] {
+  try {
+    const keys = Object.keys(localStorage).filter((key) => key.startsWith(`praetor.${prefix}`));
+    return keys.map((key) => key.slice('praetor.'.length));
+  } catch {
+    // The browser's policy forbids storage, so nothing was stored.
+    return [];
+  }
+}
+
 /** Stores a value in the browser; null removes it. */
 export function remember(name: string, value: string | null, place: Place = 'localStorage') {
   try {

@@ -35,10 +35,6 @@ let lastId = 0;
 
 signOuts.subscribe(() => operations.set([]));
 
-globalThis.addEventListener?.('beforeunload', (event) => {
-  if (holdsOldValues() || operations.get().some(isActive)) event.preventDefault();
-});
-
 export const isActive = ({ state }: Operation) => state === 'running' || state === 'stopping';
 
 /** The steps that would undo what the operation has changed, or may have changed. */
@@ -49,8 +45,6 @@ export function listUndo({ isUndoing, remaining, unconfirmed, undo, skipped, too
 
 export const listOldValues = (operation: Operation) =>
   listUndo(operation).flatMap((step) => step.flatMap(({ key, after }) => (after ? { ...after, key } : [])));
-
-export const holdsOldValues = () => operations.get().some((it) => listOldValues(it).length > 0);
 
 /** Resolves to whether all steps were tried. `OperationBars` shows the progress and any error. */
 export const begin = (dc: string, kind: Operation['kind'], steps: Step[]) =>
