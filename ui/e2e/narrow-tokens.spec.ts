@@ -121,9 +121,30 @@ test('a node does not claim to have no services if a rule hides them', async ({ 
   await openSecured(page, clusters, 'dc1/nodes/host-2/service-instances', token.SecretID);
   await expect(main(page)).toContainText('Nothing here is visible');
   await expect(main(page)).not.toContainText('No services on this node');
+  await page.goto(`${secured.url}/ui/dc1/nodes`);
+  await expect(row(page, 'host-2')).toContainText('None visible');
+  await expect(main(page)).toContainText('service:read');
   await secured.put('/v1/catalog/deregister', { Node: 'host-2' });
   for (const object of [`token/${token.AccessorID}`, `policy/${policy.ID}`])
     await secured.send('DELETE', `/v1/acl/${object}`);
+});
+
+// The agent does not report that it has filtered the response to a request without a token.
+test('the list of nodes names the permission that the anonymous token lacks', async ({ page, clusters }) => {
+  const { secured } = clusters;
+  const anonymous = '/v1/acl/token/00000000-0000-0000-0000-000000000002';
+  const Rules = 'node_prefix "" { policy = "read" }';
+  const { ID } = JSON.parse(await secured.put('/v1/acl/policy', { Name: 'only-nodes', Rules }));
+  const before = await secured.get<object>(anonymous);
+  await secured.put(anonymous, { ...before, Policies: [{ ID }] });
+  try {
+    await openSecured(page, clusters, 'dc1/nodes', '');
+    await expect(row(page, 'host-1')).toContainText('None visible');
+    await expect(main(page)).toContainText('your token needs service:read');
+  } finally {
+    await secured.put(anonymous, before);
+    await secured.send('DELETE', `/v1/acl/policy/${ID}`);
+  }
 });
 
 test('an explanation names a policy that is limited to another datacenter', async ({ page, clusters }) => {

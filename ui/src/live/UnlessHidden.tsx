@@ -13,16 +13,27 @@ export const ShownResponse = createContext<Pick<Live<unknown>, 'needs' | 'isFilt
 export const formatPermissions = (resources: readonly string[]) => resources.map((it) => `${it}:read`).join(', ');
 
 /**
- * Wraps a claim that nothing exists, and replaces it if ACLs may have hidden something. The agent does not report
- * filtering for a request without a token, or with a token of another datacenter, so this asks for the permissions.
+ * Whether ACLs may have hidden a part of the shown response. The agent does not report filtering for a request without
+ * a token, or with a token of another datacenter, so this asks for the permissions.
  */
-export function UnlessHidden({ isSmall, children }: { isSmall?: boolean; children: ReactNode }) {
-  const t = useText();
+export function useHidden() {
   const { needs, isFiltered } = use(ShownResponse);
   const { lacking, error } = useLacking(needs, 'read');
-  if (!lacking && !error) return <div aria-busy="true" />;
-  if (lacking?.length === 0 && !isFiltered) return children;
-  const resources = lacking?.length ? lacking : (needs?.resources ?? []);
+  return {
+    isPending: !lacking && !error,
+    isComplete: lacking?.length === 0 && !isFiltered,
+    /** The token lacks a permission, although the agent has reported no filtering. */
+    isUnreported: Boolean(lacking?.length) && !isFiltered,
+    resources: lacking?.length ? lacking : (needs?.resources ?? []),
+  };
+}
+
+/** Wraps a claim that nothing exists, and replaces it if ACLs may have hidden something. */
+export function UnlessHidden({ isSmall, children }: { isSmall?: boolean; children: ReactNode }) {
+  const t = useText();
+  const { isPending, isComplete, resources } = useHidden();
+  if (isPending) return <div aria-busy="true" />;
+  if (isComplete) return children;
   if (!isSmall) return <NothingVisible resources={resources} />;
   return (
     <p className="padded muted">

@@ -14,7 +14,8 @@ import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatAddress } from '../i18n/format';
 import { useLeader } from '../live/Connection';
-import { UnlessHidden } from '../live/UnlessHidden';
+import { useText as useLiveText } from '../live/messages';
+import { formatPermissions, UnlessHidden, useHidden } from '../live/UnlessHidden';
 import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
@@ -56,7 +57,9 @@ export function NodesPage({ dc }: { dc: string }) {
 
 function NodeList({ dc, nodes }: { dc: string; nodes: NodeRow[] }) {
   const t = useText();
-  const columns = useColumns(dc);
+  const { needs } = useLiveText();
+  const hidden = useHidden();
+  const columns = useColumns(dc, hidden);
   const [search, setSearch] = useSearchParam('filter');
   const [state, setState] = useSearchParam('status');
   const [role, setRole] = useSearchParam('role');
@@ -67,6 +70,7 @@ function NodeList({ dc, nodes }: { dc: string; nodes: NodeRow[] }) {
   );
   return (
     <>
+      {hidden.isUnreported && <p className="notice">{needs(formatPermissions(hidden.resources))}</p>}
       <div className="row">
         <SearchField label={t.search} value={search} onChange={setSearch} />
         <StateFilter value={state} onChange={setState} />
@@ -108,7 +112,7 @@ function buildRow(node: NodeRow) {
   };
 }
 
-function useColumns(dc: string): Column<Row>[] {
+function useColumns(dc: string, hidden: ReturnType<typeof useHidden>): Column<Row>[] {
   const t = useText();
   const leader = useLeader(dc).data;
   return [
@@ -143,12 +147,15 @@ function useColumns(dc: string): Column<Row>[] {
       only: 'desktop',
       width: 146,
       compare: (a, b) => sumCounts(a.counts) - sumCounts(b.counts),
-      cell: ({ counts }) => (
-        <>
-          <StateBar counts={counts} />
-          {counts.passing}/{sumCounts(counts)}
-        </>
-      ),
+      cell: ({ counts }) =>
+        sumCounts(counts) > 0 || hidden.isComplete ? (
+          <>
+            <StateBar counts={counts} />
+            {counts.passing}/{sumCounts(counts)}
+          </>
+        ) : (
+          !hidden.isPending && <span className="muted">{t.noneVisible}</span>
+        ),
     },
     {
       id: 'version',

@@ -25,6 +25,7 @@ export const useText = defineMessages(
     noNode: (name: string, dc: string) => `${dc} has no node ${name}`,
     howToJoin: 'A node appears when its agent joins the cluster (praetor join) and the servers have a leader.',
     noInstances: 'No services on this node',
+    noneVisible: 'None visible',
     noMetadata: 'None. Set “node_meta” in the configuration of the agent.',
     externalChecks: 'External checks',
     externalAdvice:
@@ -59,6 +60,7 @@ export const useText = defineMessages(
     noNode: (name, dc) => `${dc} 中没有节点 ${name}`,
     howToJoin: 'Agent 加入集群（praetor join）且服务器选出领导者后，节点就会出现。',
     noInstances: '此节点上没有服务',
+    noneVisible: '无可见服务',
     noMetadata: '暂无。可在 Agent 配置中设置“node_meta”。',
     externalChecks: '外部检查',
     externalAdvice:
