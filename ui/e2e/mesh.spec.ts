@@ -32,6 +32,33 @@ test('find why a call is denied, and allow it', async ({ page, clusters: { mesh 
   await until('allowed calls are observed', async () => (await callApi(mesh)) === 'v1' && (await verdict.isVisible()));
 });
 
+test('denials from before an intention allowed the call do not count as a block', async ({ page, clusters }) => {
+  const { mesh } = clusters;
+  const intention = '/v1/connect/intentions/exact?source=web&destination=api';
+  const explain = '/v1/praetor/mesh/explain?source=web&destination=api';
+  type Explanation = { Steps: { Kind: string; Status: string }[] };
+  let denials: Explanation['Steps'] = [];
+  await mesh.put(intention, { Action: 'deny' });
+  try {
+    await withTraffic(mesh, '/', () =>
+      until('most observed calls are denied', async () => {
+        denials = (await mesh.get<Explanation>(explain)).Steps.filter(({ Kind }) => Kind === 'calls-denied');
+        return denials[0]?.Status === 'critical';
+      }),
+    );
+  } finally {
+    await mesh.put(intention, { Action: 'allow' });
+  }
+  // The counts last only for a few seconds, so the test holds them.
+  const current = (await mesh.get<Explanation>(explain)).Steps.filter(({ Kind }) => !Kind.startsWith('calls-'));
+  await page.route('**/v1/praetor/mesh/explain?*', (route) =>
+    route.fulfill({ json: { Steps: [...current, ...denials] } }),
+  );
+  await page.goto('explain?source=web&destination=api');
+  await expect(page.getByRole('status').filter({ hasText: 'web' })).toContainText('web may reach api');
+  await expect(card(page, 'What the call depends on')).toContainText('the intentions allow them now');
+});
+
 test('see the traffic that a deny would reject', ({ page, clusters: { mesh } }) =>
   withTraffic(mesh, '/', async () => {
     await page.goto('intentions');

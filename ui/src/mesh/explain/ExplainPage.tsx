@@ -15,7 +15,7 @@ import { IntentionDialog } from '../intentions/IntentionDialog';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
 import { useText } from './messages';
-import { type CallStep, inChinese } from './steps';
+import { type CallStep, discountOldDenials, inChinese } from './steps';
 
 interface Call {
   dc: string;
@@ -51,7 +51,7 @@ function Explanation(call: Call) {
   return (
     <Loaded live={live}>
       {({ Steps }) => {
-        const steps = isChinese ? Steps.map(inChinese) : Steps;
+        const steps = discountOldDenials(Steps).map((step) => (isChinese ? inChinese(step) : step));
         const worst = ['critical', 'warning', 'unknown'].flatMap((it) =>
           steps.filter(({ Status }) => Status === it),
         )[0];

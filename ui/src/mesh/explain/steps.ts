@@ -7,6 +7,23 @@ export interface CallStep {
   Remedy: string;
 }
 
+/**
+ * The counts of calls are several seconds old. If the intentions now allow every call, observed denials are therefore
+ * only a warning.
+ */
+export function discountOldDenials(steps: CallStep[]): CallStep[] {
+  const intentions = steps.filter(({ Kind }) => Kind.startsWith('intention-'));
+  if (intentions.length === 0 || intentions.some(({ Status }) => Status !== 'passing')) return steps;
+  return steps.map((step) => (step.Kind === 'calls-denied' ? { ...step, ...deniedEarlier } : step));
+}
+
+const deniedEarlier = {
+  Status: 'warning',
+  Kind: 'calls-denied-earlier',
+  Text: 'The destination denied recent calls, but the intentions allow them now',
+  Remedy: "Wait for new calls. If they are denied too, look at the log of the destination's sidecar",
+} as const;
+
 const register = '请使用 connect.sidecar_service 注册该服务，并启动网格代理';
 const connect = '请排除网格代理所报告的错误；如果没有这样的错误，请查看目标服务的日志';
 const allow = '请创建指定这两个服务的访问意图以允许调用';
@@ -57,6 +74,10 @@ const chinese: Record<string, [text: string, remedy?: string]> = {
   'calls-degraded': ['观测到的调用部分失败', connect],
   'calls-failed-last': ['最近观测到的调用失败', connect],
   'calls-denied': ['目标服务拒绝了观测到的调用', '请用访问意图允许这些调用，或让调用方停止发送'],
+  'calls-denied-earlier': [
+    '目标服务拒绝了最近的调用，但访问意图现已允许这些调用',
+    '请等待新的调用；如果仍被拒绝，请查看目标服务边车的日志',
+  ],
   'calls-slow': ['观测到的调用部分缓慢'],
   unexamined: ['调用的某个环节无法检查'],
 };
