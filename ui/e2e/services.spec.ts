@@ -103,3 +103,15 @@ for (const owner of ['agent', 'catalog']) {
     await expect(page.getByText(`${name} has no instances in dc1`)).toBeVisible();
   });
 }
+
+test('a new instance says why it is critical before its check has a result', async ({ page, clusters }) => {
+  await clusters.put('/v1/agent/service/register', { Name: 'fresh', Check: { TTL: '1h' } });
+  try {
+    await page.goto('dc1/services');
+    await expect(row(page, 'fresh')).toContainText('A new check is critical until it passes');
+    await link(page, 'fresh').click();
+    await expect(card(page, 'Health')).toContainText('A new check is critical until it passes');
+  } finally {
+    await clusters.put('/v1/agent/service/deregister/fresh');
+  }
+});

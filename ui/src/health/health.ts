@@ -1,6 +1,5 @@
 import { isAgentFailure } from '../catalog/instances';
 import type { Check } from '../catalog/types';
-import { reasonIn } from './output';
 
 /** The most urgent state comes first. */
 export const states = ['critical', 'warning', 'maintenance', 'passing'] as const;
@@ -30,8 +29,6 @@ export function computeState(checks: readonly Check[]): State {
   const check = decidingCheck(checks);
   return check ? stateOfCheck(check) : 'passing';
 }
-
-export const findReason = (check: Check) => reasonIn(check.Output) || check.Notes || check.Name;
 
 export function countStates(all: readonly State[]): Counts {
   const counts = { critical: 0, warning: 0, maintenance: 0, passing: 0 };

@@ -5,7 +5,7 @@ import type { Summary } from '../catalog/summary';
 import { Items } from '../design/Items';
 import { Prose } from '../design/Prose';
 import { CheckSubject } from '../health/CheckSubject';
-import { findReason } from '../health/health';
+import { Reason } from '../health/Reason';
 import { stateIcons } from '../health/StateBadge';
 import { FailingSince } from '../journal/FailingSince';
 import { Moment } from '../journal/Moment';
@@ -92,7 +92,7 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
           </h2>
           {Cause ? (
             <div className="row">
-              <span className="reason mono">{findReason(Cause)}</span>
+              <Reason check={Cause} />
               {Service && <CheckSubject dc={dc} check={Cause} />}
               {isDated && <FailingSince dc={dc} check={Cause} />}
             </div>

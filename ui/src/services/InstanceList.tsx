@@ -5,7 +5,8 @@ import type { Check, Instance } from '../catalog/types';
 import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { computeState, decidingCheck, findReason } from '../health/health';
+import { computeState, decidingCheck } from '../health/health';
+import { Reason } from '../health/Reason';
 import { StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames } from '../i18n/format';
 import { Link } from '../routing/Link';
@@ -113,9 +114,7 @@ function Verdict({ checks }: { checks: Check[] }) {
   const t = useText();
   const check = decidingCheck(checks);
   return check ? (
-    <span className="reason small" title={findReason(check)}>
-      {findReason(check)}
-    </span>
+    <Reason check={check} className="small" />
   ) : (
     <span className="muted small">{t.allPass(checks.length)}</span>
   );

@@ -1,6 +1,7 @@
 import type { Instance } from '../catalog/types';
 import { Card } from '../design/Card';
-import { type Counts, compareStates, decidingCheck, findReason, stateOfCheck } from '../health/health';
+import { type Counts, compareStates, decidingCheck, stateOfCheck } from '../health/health';
+import { Reason } from '../health/Reason';
 import { StateBar, StateLegend } from '../health/StateBar';
 import { FailingSince } from '../journal/FailingSince';
 import { useText } from './messages';
@@ -16,7 +17,7 @@ export function ServiceHealth({ dc, instances, counts }: { dc: string; instances
         <StateBar counts={counts} />
         {cause && (
           <p>
-            <span className="reason mono">{findReason(cause)}</span>
+            <Reason check={cause} />
             <FailingSince dc={dc} check={cause} />
           </p>
         )}

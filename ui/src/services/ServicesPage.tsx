@@ -8,7 +8,8 @@ import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { Page } from '../design/Page';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { compareStates, findReason, stateOfService, sumCounts } from '../health/health';
+import { compareStates, stateOfService, sumCounts } from '../health/health';
+import { Reason } from '../health/Reason';
 import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatNumber } from '../i18n/format';
@@ -187,7 +188,7 @@ function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<
       width: '36%',
       cell: ({ calls, Cause, Kinds, Sources, Tags: tags }) => {
         if (calls) return <FailingCallsLink dc={dc} calls={calls} />;
-        if (Cause) return <span className="reason mono">{findReason(Cause)}</span>;
+        if (Cause) return <Reason check={Cause} />;
         return <Tags tags={[...Kinds, ...tags, ...Sources]} />;
       },
     },
