@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { until } from './clusters/Clusters';
 import { callApi, fetchApi, withTraffic } from './clusters/mesh';
 import { expect, expectAccessible, test } from './fixtures';
-import { card } from './locators';
+import { card, link } from './locators';
 
 const chart = (page: Page, name: string) => page.getByRole('application', { name });
 
@@ -63,6 +63,34 @@ test('denied calls have no latency', async ({ page, clusters: { mesh } }) => {
   } finally {
     await mesh.put(intention, { Action: 'allow' });
   }
+});
+
+test('large text does not make the time of a chart cover its title', async ({ page, clusters: { mesh } }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto('services/api');
+  await withTraffic(mesh, '/', () => expect(legend(chart(page, 'Latency'), 'Time')).toHaveText(/\d\d:/));
+  const covered = await page.locator('.traffic-charts > div').evaluateAll((panels) =>
+    panels.flatMap((panel) => {
+      for (const text of panel.querySelectorAll<HTMLElement>('h3, h3 span, .u-legend')) text.style.fontSize = '20px';
+      const title = new Range();
+      title.selectNodeContents(panel.querySelector('h3') ?? panel);
+      const time = panel.querySelector('.chart-time')?.getBoundingClientRect() ?? new DOMRect();
+      const isCovered = [...title.getClientRects()].some(({ right, top }) => right > time.left && top < time.bottom);
+      return isCovered ? [String(title)] : [];
+    }),
+  );
+  expect(covered).toEqual([]);
+});
+
+test('the name of a sidecar is not cut off in a window of 1280 pixels', async ({ page, clusters: { mesh } }) => {
+  await page.route('**/v1/health/connect/api?*', async (route) => {
+    const body = await mesh.send('GET', '/v1/health/connect/api');
+    await route.fulfill({ body: body.replaceAll('api-1-sidecar', 'recommendations-1-sidecar') });
+  });
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto('services/api');
+  const name = link(page, 'recommendations-1-sidecar-proxy');
+  expect(await name.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
 });
 
 test('a service without charts says why, unless it is outside the mesh', async ({ page }) => {

@@ -52,7 +52,8 @@ export function InstanceList({ dc, instances, beside }: { dc: string; instances:
 
 /** The instances without a search and filters. */
 export function InstanceTable({ dc, label, instances }: { dc: string; label: string; instances: Instance[] }) {
-  const columns = useColumns(dc, 'node');
+  // The suffix "-sidecar-proxy" makes these IDs long.
+  const columns = useColumns(dc, 'node', { id: '22vw', checks: '20%' });
   return (
     <Table label={label} rows={instances.map(buildRow)} columns={columns} getKey={({ key }) => key} sortedBy="state" />
   );
@@ -73,13 +74,13 @@ function buildRow(instance: Instance) {
   };
 }
 
-function useColumns(dc: string, beside: Beside): Column<Row>[] {
+function useColumns(dc: string, beside: Beside, widths = { id: '15vw', checks: '28%' }): Column<Row>[] {
   const t = useText();
   return [
     {
       id: 'id',
       title: t.instance,
-      width: 'clamp(130px, 15vw, 340px)',
+      width: `clamp(130px, ${widths.id}, 340px)`,
       compare: (a, b) => compareNames(a.id, b.id),
       cell: ({ id, service, node }) => (
         <Link className="name" title={id} to={paths.instance(dc, service, node, id)}>
@@ -106,7 +107,13 @@ function useColumns(dc: string, beside: Beside): Column<Row>[] {
       cell: ({ address }) => <code title={address}>{address}</code>,
     },
     { id: 'tags', title: t.tags, only: 'desktop', cell: ({ tags }) => <Tags tags={tags} shownMax={2} /> },
-    { id: 'checks', title: t.checks, only: 'desktop', width: '28%', cell: ({ checks }) => <Verdict checks={checks} /> },
+    {
+      id: 'checks',
+      title: t.checks,
+      only: 'desktop',
+      width: widths.checks,
+      cell: ({ checks }) => <Verdict checks={checks} />,
+    },
   ];
 }
 
