@@ -109,4 +109,8 @@ test('addresses, names and durations are checked at their fields', async ({ page
   await openSecured(page, clusters, 'dc1/acls/tokens/create');
   await page.getByLabel('Expires after').fill('7d');
   await expect(page.getByText('7 days are 168h')).toBeVisible();
+  await page.getByLabel('Expires after').fill('59s');
+  await expect(page.getByText('at least 1 minute')).toBeVisible();
+  await page.getByLabel('Expires after').fill('1m');
+  await expect(page.getByLabel('Expires after')).toHaveAttribute('aria-invalid', 'false');
 });

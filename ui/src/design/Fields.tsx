@@ -1,6 +1,4 @@
 import { type ComponentProps, useId } from 'react';
-import { useText } from './messages';
-import { isDuration } from './syntax';
 
 interface Props {
   label: string;
@@ -40,13 +38,6 @@ export function TextField({
       )}
     </div>
   );
-}
-
-/** An empty field is valid. */
-export function DurationField(field: ComponentProps<typeof TextField>) {
-  const t = useText();
-  const fault = field.value && !isDuration(field.value) ? t.badDuration : undefined;
-  return <TextField {...field} fault={fault} onChange={(value) => field.onChange(value.trim())} />;
 }
 
 export function ChoiceField({

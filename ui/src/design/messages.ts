@@ -14,7 +14,6 @@ export const useText = defineMessages(
     more: (count: number) => `Show more (${count} left)`,
     noMatch: 'Nothing matches',
     clearFilters: 'Clear search and filters',
-    badDuration: 'Enter a number with the unit s, m or h. For example, 7 days are 168h.',
   },
   {
     close: '关闭',
@@ -29,6 +28,5 @@ export const useText = defineMessages(
     more: (count) => `显示更多（还有 ${count} 项）`,
     noMatch: '没有匹配项',
     clearFilters: '清除搜索和筛选',
-    badDuration: '请输入带单位 s、m 或 h 的数字。例如，7 天为 168h。',
   },
 );

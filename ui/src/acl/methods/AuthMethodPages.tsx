@@ -3,7 +3,7 @@ import { use } from 'react';
 import { Interruption } from '../../api/ApiError';
 import { request } from '../../api/client';
 import { path, withQuery } from '../../api/url';
-import { ChoiceField, DurationField, TextField } from '../../design/Fields';
+import { ChoiceField, TextField } from '../../design/Fields';
 import { CodeEditor } from '../../editor/CodeEditor';
 import { languages } from '../../editor/languages';
 import { Link } from '../../routing/Link';
@@ -14,6 +14,7 @@ import { ListPage } from '../objects/ListPage';
 import { MayWrite } from '../objects/mayWrite';
 import { ObjectPage, type Place } from '../objects/ObjectPage';
 import { Related } from '../objects/Related';
+import { LifetimeField } from '../tokens/LifetimeField';
 import type { AuthMethod } from '../types';
 import { exampleConfigs } from './exampleConfigs';
 
@@ -89,7 +90,7 @@ function MethodFields({
       <TextField label={t.displayName} value={method.DisplayName} onChange={(DisplayName) => change({ DisplayName })} />
       <TextField label={t.description} value={method.Description} onChange={(Description) => change({ Description })} />
       <div className="acl-fields">
-        <DurationField
+        <LifetimeField
           label={t.tokenLifetime}
           placeholder={t.never}
           value={method.MaxTokenTTL}

@@ -1,4 +1,4 @@
-import { DurationField, TextField } from '../../design/Fields';
+import { TextField } from '../../design/Fields';
 import { Identities } from '../grants/Identities';
 import { LinkPicker } from '../grants/LinkPicker';
 import { tokens } from '../kinds';
@@ -6,6 +6,7 @@ import { useText } from '../messages';
 import { ObjectPage, type Place } from '../objects/ObjectPage';
 import { CloneButton } from './CloneButton';
 import { Explain } from './Explain';
+import { LifetimeField } from './LifetimeField';
 import { TokenProperties } from './TokenProperties';
 
 export function TokenPage({ dc, id }: Place) {
@@ -41,7 +42,7 @@ export function TokenPage({ dc, id }: Place) {
           <Identities dc={dc} grants={token} change={change} />
           {!id && (
             <>
-              <DurationField
+              <LifetimeField
                 label={t.lifetime}
                 hint={t.lifetimeHint}
                 placeholder={t.never}
