@@ -245,3 +245,23 @@ test('the keyring appears by itself after its request has failed', async ({ page
   await page.unroute('**/v1/operator/keyring*');
   await expect(card(page, 'Gossip keyring')).toContainText(/WAN.*Installed on 2 of 2/);
 });
+
+test('the counts of the keyring follow the members, and give way to a silent member', async ({ page, clusters }) => {
+  let members = [{ Status: 1 }];
+  let silence = '';
+  await page.route('**/v1/agent/members*', (route) => route.fulfill({ json: members }));
+  await page.route('**/v1/operator/keyring*', (route) => {
+    const json = [{ Datacenter: 'dc1', Keys: { key: members.length }, NumNodes: members.length }];
+    return route.fulfill(silence ? { status: 500, body: silence } : { json });
+  });
+  const keyring = card(page, 'Gossip keyring');
+  await Promise.all([page.waitForResponse('**/v1/agent/members*'), openSecured(page, clusters, 'dc1/encryption')]);
+  await expect(keyring).toContainText('Installed on 1 of 1');
+  members = [{ Status: 1 }, { Status: 1 }];
+  await expect(keyring).toContainText('Installed on 2 of 2');
+
+  silence = 'dc1 (LAN) error: 2/3 nodes reported success';
+  members = [...members, { Status: 1 }];
+  await expect(keyring).toContainText(silence);
+  await expect(keyring).not.toContainText('Installed on');
+});

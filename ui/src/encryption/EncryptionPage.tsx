@@ -55,22 +55,23 @@ function GossipKeys() {
   const t = useText();
   const members = useLive<{ Status: number }[]>('/v1/agent/members', {}, 5).data;
   // The keyrings count the members, so they are read again when one joins or leaves.
-  const all = useResponse(
-    readKeyrings,
-    members
-      ?.map(({ Status }) => Status)
-      .sort()
-      .join(),
-  );
+  const revision = members
+    ?.map(({ Status }) => Status)
+    .sort()
+    .join();
+  const all = useResponse(readKeyrings, revision);
   // One silent member or datacenter fails the request for all pools.
   const hasFailed = all.error !== undefined;
-  const local = useResponse(useCallback(async () => (hasFailed ? readKeyrings(true) : null), [hasFailed]));
-  const isPartial = hasFailed && Boolean(local.data);
+  const readLocal = useCallback(async () => (hasFailed ? readKeyrings(true) : null), [hasFailed]);
+  const local = useResponse(readLocal, revision);
+  const isPartial = hasFailed && Boolean(local.data) && local.error === undefined;
+  // Earlier counts would claim that a member which is now silent has the key. The error reports the silence.
+  const whole = hasFailed ? { error: all.error } : all;
   const formatPool = (ring: Keyring) => (ring.WAN ? 'WAN' : `LAN ${ring.Datacenter}`);
   return (
     <Card title={t.keys}>
       {isPartial && <p className="notice warning">{t.onlyLocal(settings.LocalDatacenter, formatError(all.error))}</p>}
-      <Loaded live={isPartial ? local : all}>
+      <Loaded live={isPartial ? local : whole}>
         {(rings) => (
           <Items items={rings} getKey={formatPool} first={30} empty={t.noKeys}>
             {(ring) =>
