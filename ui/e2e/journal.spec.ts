@@ -62,6 +62,24 @@ test('a node that goes away with 80 records is one row, and a failing check name
   await expect(rows.filter({ hasText: 'Deleted' })).toHaveCount(81);
 });
 
+test('a deletion that fills several pages does not give the count of one page as its total', async ({
+  page,
+  clusters,
+}) => {
+  await clusters.secured.putKeys(Array.from({ length: 1200 }, (_, n) => [`bulk/${n}`, '']));
+  await clusters.secured.send('DELETE', '/v1/kv/bulk/?recurse');
+  await openSecured(page, clusters, 'dc1/timeline?prefix=bulk/');
+  const deletion = card(page, 'Events').getByRole('listitem').filter({ hasText: 'Deleted' });
+  await expect(deletion).toContainText('999 related events on this page');
+  await button(page, 'Older').press('Enter');
+  await expect(deletion).toContainText('199 related events on this page');
+  await expect(
+    card(page, 'Events')
+      .getByRole('button', { name: /^127 related events$/ })
+      .first(),
+  ).toBeVisible();
+});
+
 test("another's edit of a key is found, undone and purged", async ({ page, clusters }) => {
   const key = '/v1/kv/web/pool';
   await clusters.secured.send('PUT', `${key}?flags=18446744073709551615`, 'size = 40');

@@ -11,10 +11,13 @@ const namesMax = 4;
 export function CauseRow({
   dc,
   cause: { lead, events },
+  mayBeCut,
   onOpen,
 }: {
   dc: string;
   cause: Cause;
+  /** Whether another page may have further events of this cause. */
+  mayBeCut?: boolean;
   onOpen: (event: JournalEvent) => void;
 }) {
   const t = useText();
@@ -33,7 +36,7 @@ export function CauseRow({
               aria-expanded={isExpanded}
               onClick={() => setExpanded(!isExpanded)}
             >
-              {t.related(events.length - 1)}
+              {(mayBeCut ? t.relatedOnPage : t.related)(events.length - 1)}
             </button>
           </p>
         )}

@@ -47,13 +47,21 @@ function Pages({ dc, of, title, limit = 50, aside }: Props) {
   const rows = causes.slice(0, limit).sort((a, b) => newestFirst(a.lead, b.lead));
   const unlisted = causes[limit] && findNewest(causes[limit]);
   const next = unlisted ? `${unlisted.Index}.${unlisted.Part + 1}` : live.data?.Next;
+  // A write with more events than one response can hold continues on the neighbouring page.
+  const cutIndexes = [starts.at(-1), live.data?.Next].map((position) => Number.parseInt(position ?? '', 10));
   return (
     <Card title={title ?? t.events} aside={live.data && aside?.(live.data)}>
       <Loaded live={live}>
         {({ Events, KnownSince }) => (
           <ul className="items journal">
             {rows.map((cause) => (
-              <CauseRow key={`${cause.lead.Index}.${cause.lead.Part}`} dc={dc} cause={cause} onOpen={setOpened} />
+              <CauseRow
+                key={`${cause.lead.Index}.${cause.lead.Part}`}
+                dc={dc}
+                cause={cause}
+                mayBeCut={cause.events.some(({ Index }) => cutIndexes.includes(Index))}
+                onOpen={setOpened}
+              />
             ))}
             {Events.length === 0 && <li className="muted">{t.none}</li>}
             <li className="row">
