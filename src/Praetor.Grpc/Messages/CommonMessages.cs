@@ -58,7 +58,7 @@ internal static class CommonMessages
         records?.Select(convert) ?? [];
 
     /// <summary>A repeated field and its elements are never null, but protoc's code does not say so.</summary>
-    public static RepeatedField<T> NonNull<T>(this RepeatedField<T?>? field)
+    public static RepeatedField<T> AssumeNotNull<T>(this RepeatedField<T?>? field)
         where T : class => field!;
 
     public static IReadOnlyList<string>? ToTexts(this RepeatedField<string> texts) =>

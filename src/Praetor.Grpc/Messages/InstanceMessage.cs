@@ -67,7 +67,6 @@ internal static partial class InstanceMessage
 
     private static partial EnvoyExtension ToRecord(Protos.EnvoyExtension message);
 
-    /// <summary>Consul always writes this message, even without indexes.</summary>
     [UserMapping(Default = false)]
     private static Protos.RaftIndex ToIndexMessage(IRaftIndexed record) => CommonMessages.ToIndexMessage(record);
 
@@ -85,30 +84,30 @@ internal static partial class InstanceMessage
 
     private static GoDuration ToRecord(Duration? message) => message.ToGoDuration();
 
-    private static IReadOnlyList<string>? ToRecord(RepeatedField<string?>? texts) => texts.NonNull().ToTexts();
+    private static IReadOnlyList<string>? ToRecord(RepeatedField<string?>? texts) => texts.AssumeNotNull().ToTexts();
 
     private static IReadOnlyList<HealthCheck>? ToRecord(RepeatedField<Protos.HealthCheck?>? all) =>
-        all.NonNull().ToRecords(ToRecord);
+        all.AssumeNotNull().ToRecords(ToRecord);
 
     private static IReadOnlyList<NamedPort>? ToRecord(RepeatedField<Protos.NamedPort?>? all) =>
-        all.NonNull().ToRecords(ToRecord);
+        all.AssumeNotNull().ToRecords(ToRecord);
 
     private static IReadOnlyList<Upstream>? ToRecord(RepeatedField<Protos.Upstream?>? all) =>
-        all.NonNull().ToRecords(ToRecord);
+        all.AssumeNotNull().ToRecords(ToRecord);
 
     private static IReadOnlyList<ExposePath>? ToRecord(RepeatedField<Protos.ExposePath?>? all) =>
-        all.NonNull().ToRecords(ToRecord);
+        all.AssumeNotNull().ToRecords(ToRecord);
 
     private static IReadOnlyList<EnvoyExtension>? ToRecord(RepeatedField<Protos.EnvoyExtension?>? all) =>
-        all.NonNull().ToRecords(ToRecord);
+        all.AssumeNotNull().ToRecords(ToRecord);
 
     private static IReadOnlyDictionary<string, string>? ToRecord(RepeatedField<Common.TextPair?>? pairs) =>
-        pairs.NonNull().ToMap();
+        pairs.AssumeNotNull().ToMap();
 
     private static IReadOnlyDictionary<string, ServiceAddress>? ToRecord(RepeatedField<Protos.AddressPair?>? pairs) =>
-        pairs.NonNull().ToMap(static pair => (pair.Key, ToRecord(pair.Value ?? new())));
+        pairs.AssumeNotNull().ToMap(static pair => (pair.Key, ToRecord(pair.Value ?? new())));
 
     private static IReadOnlyDictionary<string, IReadOnlyList<string>?>? ToRecord(
         RepeatedField<Protos.HeaderPair?>? pairs
-    ) => pairs.NonNull().ToMap(static pair => (pair.Key, pair.Value?.Value.ToTexts()));
+    ) => pairs.AssumeNotNull().ToMap(static pair => (pair.Key, pair.Value?.Value.ToTexts()));
 }

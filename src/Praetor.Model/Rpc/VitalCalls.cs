@@ -7,7 +7,7 @@ namespace Praetor.Model.Rpc;
 /// <summary>Decides how the fair queue treats an RPC call. <c>Route.Classify</c> does the same for HTTP.</summary>
 public static class VitalCalls
 {
-    // The prefix of a Patroni cluster or of a semaphore has a key for each member. A longer list is not a small read.
+    // A read is vital only up to these sizes. The prefix of a Patroni cluster or of a semaphore has a key for each member.
     private const int EntriesMax = 256;
     private const int ValueBytesMax = 64 * 1024;
 

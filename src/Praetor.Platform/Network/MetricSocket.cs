@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Sockets;
 using Praetor.Foundation.Network;
 using Praetor.Sockets;
@@ -90,7 +91,7 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
     private static (string Host, int Port) Parse(string text) =>
         !IPText.TryParseHost(text, out _)
         && HostPort.Split(text) is var (host, digits)
-        && HostPort.TryParsePort(digits, out var port)
+        && ushort.TryParse(digits, CultureInfo.InvariantCulture, out var port)
             ? (host, port)
             : (text, PortDefault);
 }

@@ -75,8 +75,11 @@ public sealed partial class ServerConnections(
     /// </summary>
     public TimeSpan CallTimeout { get; set; } = callTimeout;
 
-    /// <summary>Decides which KV reads are vital. An agent sets the table of its fair queue.</summary>
-    public LockedKeys LockedKeys { get; set; } = new();
+    /// <summary>
+    /// Returns the fair queue's table, which decides whether a KV read is vital. The queue is created later, because it
+    /// resolves tokens over these connections.
+    /// </summary>
+    public required Func<LockedKeys> GetLockedKeys { get; init; }
 
     /// <summary>
     /// This agent's <c>default_query_time</c>. A server with the same setting holds a blocking query for that long.
@@ -269,7 +272,7 @@ public sealed partial class ServerConnections(
         CancellationToken cancellationToken
     )
     {
-        if (!VitalCalls.UsesReservedConnection(method, request, LockedKeys))
+        if (!VitalCalls.UsesReservedConnection(method, request, GetLockedKeys()))
         {
             return request is ProbeRequest ? ProbeConnectionNumber : 0;
         }

@@ -1,4 +1,3 @@
-using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
 using Praetor.State;
@@ -6,18 +5,13 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>Identifies a feed. The names of services and peers are case-insensitive.</summary>
-internal readonly record struct FeedSubject
+/// <param name="IsConnect">Whether the instances that take the service's mesh traffic are meant, instead of its own.</param>
+internal readonly record struct FeedSubject(bool IsConnect, ServiceKey Service)
 {
-    public FeedSubject(bool isConnect, ServiceKey service)
-    {
-        IsConnect = isConnect;
-        Service = service.ToLowerCase();
-    }
+    public bool Equals(FeedSubject other) =>
+        IsConnect == other.IsConnect && ServiceKey.IgnoringCase.Equals(Service, other.Service);
 
-    /// <summary>Whether the instances that take the service's mesh traffic are meant, instead of its own.</summary>
-    public bool IsConnect { get; }
-
-    public ServiceKey Service { get; }
+    public override int GetHashCode() => HashCode.Combine(IsConnect, ServiceKey.IgnoringCase.GetHashCode(Service));
 }
 
 /// <summary>

@@ -236,7 +236,7 @@ internal sealed class ServiceFeeds(StateStore store, long memoryBytes, TimeProvi
         var feeds =
             gateway
                 .Services?.Select(name =>
-                    _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, ServiceKey.Local(name)))
+                    _feeds.GetValueOrDefault(new FeedSubject(IsConnect: true, ServiceKey.Local(name)))
                 )
                 .OfType<ServiceFeed>()
             ?? _feeds.Values.Where(static feed => feed.Subject is { IsConnect: true, Service.IsLocal: true });

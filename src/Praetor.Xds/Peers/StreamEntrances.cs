@@ -1,3 +1,4 @@
+using System.Globalization;
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Endpoint.V3;
 using Envoy.Config.Listener.V3;
@@ -93,12 +94,10 @@ internal sealed class StreamEntrances(RenderContext context, Gateway gateway, Re
     private static List<LbEndpoint> BuildEndpoints(IEnumerable<DialedServer> servers) =>
         [
             .. from server in servers
-            let address = HostPort.TrySplit(server.Address, out var host, out var port)
-                ? (Host: host, Port: port)
-                : (Host: "", Port: default)
-            where
-                address.Port > 0 && (Basics.ParseIP(address.Host) is not null || TrustedPeers.IsHostName(address.Host))
-            select EndpointAt(address.Host, address.Port),
+            let address = HostPort.Split(server.Address) ?? (Host: "", Port: "")
+            let port = ushort.TryParse(address.Port, CultureInfo.InvariantCulture, out var number) ? number : 0
+            where port > 0 && (Basics.ParseIP(address.Host) is not null || TrustedPeers.IsHostName(address.Host))
+            select EndpointAt(address.Host, port),
         ];
 
     private static LbEndpoint EndpointAt(string host, int port) =>

@@ -35,7 +35,7 @@ internal sealed class ClientRole : IAgentRole
         IMeterFactory meters
     )
     {
-        _outgoing = new OutgoingCalls(config, tls, loggers, meters);
+        _outgoing = new OutgoingCalls(config, tls, GetLockedKeys, loggers, meters);
         _cluster = new(
             pools.Lan,
             _outgoing.Connections,
@@ -77,7 +77,6 @@ internal sealed class ClientRole : IAgentRole
             Tokens.IsEnabled ? Tokens.GetClient : null,
             Tokens.Recognize
         );
-        _outgoing.Connections.LockedKeys = Queue.LockedKeys;
         Snapshots = CreateSnapshots();
     }
 
@@ -189,4 +188,6 @@ internal sealed class ClientRole : IAgentRole
                 () => !RemoteLink.Servers.Contains(server)
             )),
         ];
+
+    private LockedKeys GetLockedKeys() => Queue.LockedKeys;
 }

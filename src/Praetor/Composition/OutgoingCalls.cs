@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Calling;
 using Praetor.Rpc.Pool;
 
@@ -9,7 +10,13 @@ namespace Praetor.Composition;
 /// <summary>The connections by which an agent of either role calls servers.</summary>
 internal sealed class OutgoingCalls : IAsyncDisposable
 {
-    public OutgoingCalls(AgentConfig config, ServerPortTls tls, ILoggerFactory loggers, IMeterFactory meters)
+    public OutgoingCalls(
+        AgentConfig config,
+        ServerPortTls tls,
+        Func<LockedKeys> getLockedKeys,
+        ILoggerFactory loggers,
+        IMeterFactory meters
+    )
     {
         Dialer = new ServerDialer(tls.Current, TimeProvider.System, config.Addresses.Bind);
         Grpc = new GrpcClient(
@@ -27,6 +34,7 @@ internal sealed class OutgoingCalls : IAsyncDisposable
         )
         {
             DefaultQueryTime = config.Http.QueryWaits.Default,
+            GetLockedKeys = getLockedKeys,
         };
     }
 

@@ -97,7 +97,7 @@ internal sealed class ServerRole : IAgentRole
         Search = search;
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
         _absenceMax = config.Node.ServerRejoinAgeMax;
-        _outgoing = new OutgoingCalls(config, tls, loggers, meters);
+        _outgoing = new OutgoingCalls(config, tls, GetLockedKeys, loggers, meters);
         var raft = BuildRaftOptions(config, _id) with { WaitsForLeader = !search.IsFinished };
         _conversion = new(disk, raft, TimeProvider.System, new Random(), loggers.CreateLogger<ConsulConversion>());
         _server = new PraetorServer(
@@ -133,7 +133,6 @@ internal sealed class ServerRole : IAgentRole
         );
         _grpcCalls = calls with { Source = "grpc" };
         Queue = FairQueue.CreateForProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.GetClient : null);
-        _outgoing.Connections.LockedKeys = Queue.LockedKeys;
         _grpcServer = new GrpcServer(CreatePortServices(config), Queue, TimeProvider.System, loggers, meters);
         var portOptions = BuildPortOptions(config, calls, tls, loggers, meters);
         _port = new ServerPort(portOptions, TimeProvider.System, loggers.CreateLogger<ServerPort>());
@@ -449,4 +448,6 @@ internal sealed class ServerRole : IAgentRole
             CachesLog = !config.Raft.DisableLogCache,
         };
     }
+
+    private LockedKeys GetLockedKeys() => Queue.LockedKeys;
 }

@@ -5,6 +5,7 @@ bytes lets a process exhaust its heap. A constant far above them rejects clients
 of OpenSSL is outside of the heap. The stage `overload` checks it against the limit of a container.
 """
 
+import ast
 import itertools
 import math
 import os
@@ -69,7 +70,7 @@ def check(**measured):
     figures = {name: (round(it), COSTS[name]) for name, it in measured.items()}
     print(f"Measured and charged bytes: {figures}")
     # The measurement is exact to a few percent.
-    assert all(cost / 6 <= it <= cost * 1.05 for it, cost in figures.values()), f"the constants fit the heap: {figures}"
+    assert all(cost / 3 <= it <= cost * 1.05 for it, cost in figures.values()), f"the constants fit the heap: {figures}"
 
 
 def start_server():
@@ -109,7 +110,8 @@ def measure_streams(process, address, port, build_path):
 
 
 def test_every_constant_is_measured():
-    assert set(re.findall(r"\b(\w+)=", Path(__file__).read_text())) >= set(COSTS)
+    calls = [it for it in ast.walk(ast.parse(Path(__file__).read_text())) if isinstance(it, ast.Call)]
+    assert {word.arg for it in calls if ast.unparse(it.func) == "check" for word in it.keywords} == set(COSTS)
 
 
 def test_http_port():

@@ -36,7 +36,10 @@ internal sealed class JsonCalls : IServerLink, IAsyncDisposable
             Limit,
             TimeProvider.System,
             NullLogger<ServerConnections>.Instance
-        );
+        )
+        {
+            GetLockedKeys = static () => new(),
+        };
         _running = _connections.RunAsync(_stop.Token);
     }
 

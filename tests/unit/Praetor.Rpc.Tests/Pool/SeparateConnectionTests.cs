@@ -34,7 +34,10 @@ public sealed class SeparateConnectionTests : IServerLink, IRemoteServers, IAsyn
         _listener.Start();
         _server = new ServerAddress("s1", "dc1", $"{_listener.LocalEndpoint}", UsesTls: false);
         var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
-        _connections = new(dialer, this, TimeSpan.FromDays(1), _clock, NullLogger<ServerConnections>.Instance);
+        _connections = new(dialer, this, TimeSpan.FromDays(1), _clock, NullLogger<ServerConnections>.Instance)
+        {
+            GetLockedKeys = static () => new(),
+        };
     }
 
     /// <summary>Bug: behind a wrong MTU, the probe blocked the ordinary connection, on which small calls had worked.</summary>

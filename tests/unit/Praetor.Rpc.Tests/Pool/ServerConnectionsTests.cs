@@ -202,6 +202,7 @@ public sealed class ServerConnectionsTests
             NullLogger<ServerConnections>.Instance
         )
         {
+            GetLockedKeys = static () => new(),
             DefaultQueryTime = defaultQueryTime,
             CallsPerConnectionMax = callsPerConnectionMax,
         };
