@@ -1,7 +1,9 @@
+using System.Buffers.Binary;
+using System.Net;
+using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text.Json;
-using Docker.DotNet;
-using Docker.DotNet.Models;
+using System.Text.Json.Nodes;
 using Praetor.Foundation.Text;
 using Praetor.RestClient.Connecting;
 
@@ -10,13 +12,25 @@ namespace Praetor.Probes.Docker;
 /// <summary>
 /// Runs commands in containers through the API of a container engine. One instance for one run of a check.
 /// </summary>
-/// <remarks>https://docs.docker.com/reference/api/engine/ ("Exec")</remarks>
+/// <remarks>https://docs.docker.com/reference/api/engine/ ("Exec"). Docker.DotNet is not used, because its
+/// models were a fourteenth of the code in the native executable.</remarks>
 internal sealed class DockerEngine(DockerHost host) : IDisposable
 {
     // A proxy in front of the engine may send a whole page as its error.
     private const int ShownBodyMax = 300;
 
-    private readonly DockerClient _client = DockerTransport.CreateClient(host);
+    // A longer response fails. Responses have a few hundred bytes, except for a command's output, which is streamed.
+    private const int ResponseLengthMax = 65_536;
+
+    // Each piece of output follows a header with the number of its stream, three zeros and its length.
+    private const int HeaderLength = 8;
+
+    // The paths contain no version of the API, so the engine uses its newest.
+    private readonly HttpClient _http = new(host.Handler())
+    {
+        BaseAddress = host.Url,
+        Timeout = Timeout.InfiniteTimeSpan,
+    };
 
     /// <summary>
     /// Runs a command, and adds its standard output and standard error to the buffer in the order in which they were
@@ -32,49 +46,63 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         CancellationToken cancellationToken
     )
     {
-        try
+        var parameters = new JsonObject
         {
-            // The library does not escape names in paths, and returns null if the response is a JSON null.
-            var created = await _client.Exec.CreateContainerExecAsync(
-                Uri.EscapeDataString(container),
-                new ContainerExecCreateParameters
-                {
-                    AttachStdout = true,
-                    AttachStderr = true,
-                    Cmd = [.. command],
-                },
-                cancellationToken
-            );
-            var id = created is { ID.Length: > 0 } ? Uri.EscapeDataString(created.ID) : throw Missing("Id");
-            await ReadOutputAsync(id, output, cancellationToken);
-            var ended = await _client.Exec.InspectContainerExecAsync(id, cancellationToken);
-            return int.CreateSaturating(ended?.ExitCode ?? throw Missing("ExitCode"));
-        }
-        catch (DockerApiException failure)
-        {
-            var body = failure.ResponseBody ?? "";
-            throw new IOException(
-                FindMessage(body)
-                    ?? $"the container engine returned status {failure.StatusCode:D}: {body[..Math.Min(body.Length, ShownBodyMax)]}"
-            );
-        }
-        catch (JsonException)
-        {
-            throw new IOException("the container engine's response is not JSON");
-        }
+            ["AttachStderr"] = true,
+            ["AttachStdout"] = true,
+            ["Cmd"] = new JsonArray([.. command.Select(static it => JsonValue.Create(it))]),
+        };
+        using var creation = Post($"/containers/{Uri.EscapeDataString(container)}/exec", parameters.ToJsonString());
+        var created = await ReadMemberAsync(creation, "Id", JsonValueKind.String, cancellationToken);
+        var path = $"/exec/{Uri.EscapeDataString(created.ToString())}";
+        await ReadOutputAsync(path, output, cancellationToken);
+
+        using var inspection = new HttpRequestMessage(HttpMethod.Get, $"{path}/json");
+        var exitCode = await ReadMemberAsync(inspection, "ExitCode", JsonValueKind.Number, cancellationToken);
+        return int.CreateSaturating(exitCode.GetDouble());
     }
 
-    public void Dispose() => _client.Dispose();
+    public void Dispose() => _http.Dispose();
 
-    private async Task ReadOutputAsync(string id, TailBuffer output, CancellationToken cancellationToken)
+    private static HttpRequestMessage Post(string path, string json) =>
+        new(HttpMethod.Post, path) { Content = new StringContent(json, new MediaTypeHeaderValue("application/json")) };
+
+    private async Task<JsonElement> ReadMemberAsync(
+        HttpRequestMessage request,
+        string name,
+        JsonValueKind kind,
+        CancellationToken cancellationToken
+    )
     {
-        using var stream = await _client.Exec.StartContainerExecAsync(id, new(), cancellationToken);
+        using var response = await SendAsync(request, cancellationToken);
+        var body = await ReadBodyAsync(response, cancellationToken);
+        var root = Parse(body) ?? throw new IOException("the container engine's response is not JSON");
+        return FindMember(root, name, kind)
+            ?? throw new IOException($"the container engine's response has no {GoQuote.Quote(name)}");
+    }
+
+    private async Task ReadOutputAsync(string path, TailBuffer output, CancellationToken cancellationToken)
+    {
+        // The upgrade tells a proxy in front of the engine that the response is a raw stream.
+        using var request = Post($"{path}/start", """{"Detach":false,"Tty":false}""");
+        request.Headers.Connection.Add("Upgrade");
+        request.Headers.Upgrade.Add(new("tcp"));
+        using var response = await SendAsync(request, cancellationToken);
+        var stream = await response.Content.ReadAsStreamAsync(cancellationToken);
         var buffer = new byte[4096];
         try
         {
-            while (await stream.ReadOutputAsync(buffer, 0, buffer.Length, cancellationToken) is { EOF: false } read)
+            while (await stream.ReadAsync(buffer.AsMemory(0, 1), cancellationToken) > 0)
             {
-                output.Add(buffer.AsSpan(0, read.Count));
+                await stream.ReadExactlyAsync(buffer.AsMemory(1, HeaderLength - 1), cancellationToken);
+                long left = BinaryPrimitives.ReadUInt32BigEndian(buffer.AsSpan(4));
+                while (left > 0)
+                {
+                    var piece = buffer.AsMemory(0, (int)Math.Min(left, buffer.Length));
+                    await stream.ReadExactlyAsync(piece, cancellationToken);
+                    output.Add(piece.Span);
+                    left -= piece.Length;
+                }
             }
         }
         catch (IOException reset)
@@ -85,25 +113,50 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         }
     }
 
-    private static string? FindMessage(string body)
+    /// <summary>Returns when the headers have arrived. An error status becomes an exception with the engine's message.</summary>
+    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+        if (response.StatusCode < HttpStatusCode.BadRequest)
+        {
+            return response;
+        }
+
+        using (response)
+        {
+            var body = await ReadBodyAsync(response, cancellationToken);
+            throw new IOException(
+                FindMember(Parse(body), "message", JsonValueKind.String)?.GetString()
+                    ?? $"the container engine returned status {response.StatusCode:D}: {body[..Math.Min(body.Length, ShownBodyMax)]}"
+            );
+        }
+    }
+
+    private static async Task<string> ReadBodyAsync(HttpResponseMessage response, CancellationToken cancellationToken)
+    {
+        // Read all text as UTF-8, because .NET throws for a character set that it does not know.
+        response.Content.Headers.ContentType?.CharSet = null;
+        await response.Content.LoadIntoBufferAsync(ResponseLengthMax, cancellationToken);
+        return await response.Content.ReadAsStringAsync(cancellationToken);
+    }
+
+    private static JsonElement? Parse(string body)
     {
         try
         {
-            using var rejection = JsonDocument.Parse(body);
-            return
-                rejection.RootElement.ValueKind == JsonValueKind.Object
-                && rejection.RootElement.TryGetProperty("message", out var message)
-                && message.ValueKind == JsonValueKind.String
-                ? message.GetString()
-                : null;
+            return JsonElement.Parse(body);
         }
         catch (JsonException)
         {
-            // The caller shows the body instead.
+            // The caller reports the response.
             return null;
         }
     }
 
-    private static IOException Missing(string member) =>
-        new($"the container engine's response has no {GoQuote.Quote(member)}");
+    private static JsonElement? FindMember(JsonElement? root, string name, JsonValueKind kind) =>
+        root is { ValueKind: JsonValueKind.Object } members
+        && members.TryGetProperty(name, out var found)
+        && found.ValueKind == kind
+            ? found
+            : null;
 }

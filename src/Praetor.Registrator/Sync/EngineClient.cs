@@ -15,11 +15,6 @@ namespace Praetor.Registrator.Sync;
 /// Reads from the API of a container engine. The paths contain no API version, so the engine uses its newest version.
 /// Every failure is an <see cref="IOException"/>.
 /// </summary>
-/// <remarks>
-/// Docker checks use Docker.DotNet, but that library does not fit here. <c>-tags</c> needs the engine's unchanged
-/// response. The library also does not report when the engine has accepted a subscription, which is when the containers
-/// must be listed.
-/// </remarks>
 internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, TimeProvider time) : IDisposable
 {
     // The container list takes one or two kilobytes per container. A response above this limit is an error.

@@ -46,8 +46,8 @@ public sealed class DockerProbeTests
         Assert.Equal((status, "out\nerr\n"), await Probing.RunAsync(probe, InWeb));
         Assert.Equal(
             [
-                """POST /containers/web/exec HTTP/1.1 {"User":"","Privileged":false,"TTY":false,"AttachStdin":false,"AttachStderr":true,"AttachStdout":true,"DetachKeys":"","WorkingDir":"","Cmd":["/check","a b"]}""",
-                """POST /exec/f90e34656806a7a2/start HTTP/1.1 {"Detach":false,"TTY":false}""",
+                """POST /containers/web/exec HTTP/1.1 {"AttachStderr":true,"AttachStdout":true,"Cmd":["/check","a b"]}""",
+                """POST /exec/f90e34656806a7a2/start HTTP/1.1 {"Detach":false,"Tty":false}""",
                 "GET /exec/f90e34656806a7a2/json HTTP/1.1",
             ],
             engine.Requests
