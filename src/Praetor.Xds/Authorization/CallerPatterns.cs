@@ -126,7 +126,7 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
         };
 
     private string BuildIdPattern(Intention intention) =>
-        MeshNaming.ServiceIdPattern(BuildOriginPattern(intention), BuildServicePattern(intention.SourceName));
+        MeshNaming.ServiceIdPattern(BuildOriginPattern(intention) ?? "", BuildServicePattern(intention.SourceName));
 
     private static string BuildServicePattern(string service) =>
         service == ServiceIntentions.Wildcard

@@ -17,7 +17,6 @@ using Praetor.Xds.Peers;
 using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Secrets;
-using Praetor.Xds.Sidecars;
 using Filter = Envoy.Config.Listener.V3.Filter;
 
 namespace Praetor.Xds.Gateways;

@@ -30,7 +30,7 @@ internal static class MeshGatewayProxy
         var keepalive = BuildKeepalive(new FreeSettings(proxy.Service.Proxy.Config, context));
         var others = (servers?.With(known) ?? known)
             .Where(it => it != context.AgentSettings.Datacenter)
-            .Select(it => (Datacenter: it, Cluster: MeshNaming.DatacenterSni(it, domain)))
+            .Select(it => (Datacenter: it, Cluster: MeshNaming.DatacenterSni(it, domain ?? "")))
             .ToList();
         foreach (var (datacenter, name) in others)
         {

@@ -5,7 +5,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
-using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 

@@ -3,7 +3,6 @@ using Praetor.Agent;
 using Praetor.Agent.AutoConfig;
 using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Membership;
-using Praetor.Agent.Servers;
 using Praetor.Configuration;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;

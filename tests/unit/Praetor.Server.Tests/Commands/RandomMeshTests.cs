@@ -83,7 +83,7 @@ public sealed class RandomMeshTests
         var machine = ConsulLogTests.Machine(store);
         store.ObserveInstances(feeds);
         var (cursor, followed) = (
-            feeds.Enter(new FeedSubject(isConnect: true, "a", peer: "")),
+            feeds.Enter(new FeedSubject(IsConnect: true, ServiceKey.Local("a"))),
             new SortedSet<string>(StringComparer.Ordinal)
         );
         Apply(Command.Encode(MessageType.SystemMetadata, Fact("virtual-ips")));

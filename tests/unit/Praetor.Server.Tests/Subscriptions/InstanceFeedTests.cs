@@ -161,7 +161,8 @@ public sealed class ServiceFeedsTests
 
     private static CheckServiceNode Huge() => new() { Service = Web with { Tags = [new string('x', 9 << 20)] } };
 
-    private FeedCursor Enter(string service) => _feeds.Enter(new FeedSubject(isConnect: false, service, peer: ""));
+    private FeedCursor Enter(string service) =>
+        _feeds.Enter(new FeedSubject(IsConnect: false, ServiceKey.Local(service)));
 
     private async Task ChangeAsync(FeedCursor current, CheckServiceNode before, CheckServiceNode after, int count)
     {
