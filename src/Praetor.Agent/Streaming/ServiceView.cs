@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
@@ -24,7 +25,12 @@ internal readonly record struct ViewKey(string Datacenter, ServiceKey Service, b
     public int Length => Datacenter.Length + Service.Peer.Length + Service.Name.Length + Token.Length;
 
     public static ViewKey FromRequest(ServiceSpecificRequest request) =>
-        new(request.Datacenter, request.Service.ToLowerCase(), request.Connect, request.Token);
+        new(
+            request.Datacenter,
+            new ServiceKey(NameCase.Lower(request.ServiceName), NameCase.Lower(request.PeerName)),
+            request.Connect,
+            request.Token
+        );
 }
 
 /// <summary>

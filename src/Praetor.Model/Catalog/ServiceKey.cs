@@ -17,7 +17,7 @@ public readonly record struct ServiceKey(string Name, string Peer)
     public static IEqualityComparer<ServiceKey> IgnoringCase { get; } =
         EqualityComparer<ServiceKey>.Create(
             static (left, right) => NameCase.Same(left.Name, right.Name) && NameCase.Same(left.Peer, right.Peer),
-            static key => key.ToLowerCase().GetHashCode()
+            static key => HashCode.Combine(NameCase.Lower(key.Name), NameCase.Lower(key.Peer))
         );
 
     public bool IsLocal => Peer.Length == 0;
@@ -30,9 +30,6 @@ public readonly record struct ServiceKey(string Name, string Peer)
             .. keys.OrderBy(static it => it.Name, StringComparer.Ordinal)
                 .ThenBy(static it => it.Peer, StringComparer.Ordinal),
         ];
-
-    /// <summary>Returns the form that all spellings have in common, for a key that is part of another key.</summary>
-    public ServiceKey ToLowerCase() => new(NameCase.Lower(Name), NameCase.Lower(Peer));
 
     public PeeredServiceName ToWire() =>
         new()
