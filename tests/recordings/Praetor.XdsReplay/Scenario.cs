@@ -164,7 +164,8 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
                 }
                 else if (restored is not null)
                 {
-                    faults.AddRange(differences.Between(name, FormatPlace(key), restored, inline));
+                    // The differences that a scenario lists concern its recording, and must not hide these.
+                    faults.AddRange(differences.Between("", FormatPlace(key), restored, inline));
                 }
             }
 
