@@ -148,6 +148,8 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         await builtIn.BeginAsync();
         var lacking = _sent
             .Keys.Where(static it => ResourceTypes.Find(it.Type) is ResourceType.Cluster or ResourceType.Listener)
+            // Without a recorded value to wait for, Envoy may still have an earlier version of the resource.
+            .Where(it => !differences.Covers(name, FormatPlace(it)))
             .ToDictionary(static it => it, ReadSent);
         var faults = new List<string>();
         while (lacking.Count > 0)
