@@ -10,7 +10,7 @@ namespace Praetor.Model.Catalog;
 [JsonRecord(DecodesItself = true, IgnoresUnknown = true)]
 public sealed partial record HealthCheckDefinition
 {
-    // These places copy the fields by hand: service.proto, TxnEndpoints.ToDefinition, WatchedHealth
+    // A new field also belongs in these places: service.proto, TxnEndpoints.ToDefinition, WatchedHealth
     // and the renderer's ConsulTypes.
 
     /// <inheritdoc cref="Services.CheckType.Interval"/>

@@ -52,10 +52,7 @@ internal static class EnvoyValues
         {
             return source?.SpecifierCase switch
             {
-                DataSource.SpecifierOneofCase.Filename => UserInput.ToTextKeepingLineEnds(
-                    NonBlockingFile.ReadAll(source.Filename),
-                    source.Filename
-                ),
+                DataSource.SpecifierOneofCase.Filename => ReadFile(source.Filename),
                 DataSource.SpecifierOneofCase.InlineBytes => source.InlineBytes.ToStringUtf8(),
                 DataSource.SpecifierOneofCase.EnvironmentVariable => Environment.GetEnvironmentVariable(
                     source.EnvironmentVariable
@@ -67,6 +64,14 @@ internal static class EnvoyValues
         {
             throw new RejectedResourceException($"cannot read a file, {source?.Filename}: {failure.Message}");
         }
+    }
+
+    private static string ReadFile(string path)
+    {
+        using var file = NonBlockingFile.OpenRead(path);
+
+        // A device has no length. Reading an endless one up to the limit could exhaust a small proxy's heap.
+        return file.Length == 0 ? "" : UserInput.ToTextKeepingLineEnds(UserInput.ReadBytes(file, path), path);
     }
 
     /// <summary>

@@ -28,6 +28,22 @@ public sealed class ProxyFileTests : IDisposable
             StringComparison.Ordinal
         );
 
+    /// <summary>Bug: the proxy read files of up to 2 GiB.</summary>
+    [Fact]
+    public void File_above_the_limit_is_rejected()
+    {
+        using (var file = File.OpenWrite(_path))
+        {
+            file.SetLength((64 << 20) + 1);
+        }
+
+        var rejection = Assert.Throws<RejectedResourceException>(() =>
+            EnvoyValues.ReadText(new() { Filename = _path })
+        );
+
+        Assert.Contains("the limit is 64 MiB", rejection.Message, StringComparison.Ordinal);
+    }
+
     public void Dispose() => File.Delete(_path);
 
     private string Read(string hex)
