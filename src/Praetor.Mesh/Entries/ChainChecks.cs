@@ -54,17 +54,19 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
                 .FirstOrDefault(static fault => fault is not null);
     }
 
+    /// <summary>Whether Consul checks the intentions of all services, and not only the changed ones.</summary>
+    public static bool ChecksAllIntentions(string kind, bool isDeleted) =>
+        kind is not (ConfigEntryKinds.Mesh or ConfigEntryKinds.ServiceIntentions or ConfigEntryKinds.IngressGateway)
+        && !(isDeleted && kind == ConfigEntryKinds.ExportedServices);
+
     private (IEnumerable<string> Services, List<ConfigEntry> Gateways, List<ConfigEntry> Intentions)? Touched()
     {
         var name = changed.Name;
         return changed.Kind switch
         {
-            ConfigEntryKinds.Mesh => null,
-            ConfigEntryKinds.ServiceIntentions
-            or ConfigEntryKinds.IngressGateway
-            or ConfigEntryKinds.ExportedServices when isDeleted => null,
-            ConfigEntryKinds.ServiceIntentions => ([], [], [changed]),
-            ConfigEntryKinds.IngressGateway => ([], [changed], []),
+            ConfigEntryKinds.ServiceIntentions when !isDeleted => ([], [], [changed]),
+            ConfigEntryKinds.IngressGateway when !isDeleted => ([], [changed], []),
+            _ when !ChecksAllIntentions(changed.Kind, isDeleted) => null,
             ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup => (
                 RoutingEntries.AllIn(_after).Select(static it => it.Name),
                 [.. _after.ListKind(ConfigEntryKinds.IngressGateway)],
@@ -73,16 +75,22 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
             _ => (
                 EntryLinks.FindEntriesThatName(_after, name).Select(static it => it.Name).Prepend(name),
                 [
-                    .. _after
-                        .ListKind(ConfigEntryKinds.IngressGateway)
+                    .. EntryLinks
+                        .FindIngressGateways(_after, name)
                         .Where(gateway => ListedBy(gateway).Any(it => NameCase.Same(it.Service, name))),
                 ],
-                [.. _after.ListKind(ConfigEntryKinds.ServiceIntentions)]
+                [.. ListIntentionsThatMayFail()]
             ),
         };
     }
 
-    private static IEnumerable<(string Service, string Protocol)> ListedBy(ConfigEntry gateway) =>
+    private IEnumerable<ConfigEntry> ListIntentionsThatMayFail() =>
+        before.Unchecked is { } known && changed.Kind != ConfigEntryKinds.ExportedServices
+            ? EntryLinks.FindIntentionsReading(_after, known.Names.Add(changed.Name))
+            : _after.ListKind(ConfigEntryKinds.ServiceIntentions);
+
+    /// <summary>The services that an ingress gateway lists by name, each with the protocol of its listener.</summary>
+    public static IEnumerable<(string Service, string Protocol)> ListedBy(ConfigEntry gateway) =>
         from listener in gateway.As<IngressGateway>().Listeners ?? []
         from service in listener.Services ?? []
         where service.Name != Wildcard

@@ -37,15 +37,11 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
         try
         {
             var after = before.With(changed.Kind, changed.Name, isDeleted ? null : changed);
-            var chains = changed.Kind is ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup
-                ? CheckedChain.AllIn(after, changed)
-                : EntryLinks
-                    .ChainsReading(after, changed.Name)
-                    .Select(service => CheckedChain.Create(after, service, changed))
-                    .OfType<CheckedChain>();
-            var oversized = chains.FirstOrDefault(it =>
-                it.ExceedsLimit && CheckedChain.Create(before, it.Service, changed: null) is not { ExceedsLimit: true }
-            );
+            var oversized = ListChainsReading(after, changed)
+                .FirstOrDefault(it =>
+                    it.ExceedsLimit
+                    && CheckedChain.Create(before, it.Service, changed: null) is not { ExceedsLimit: true }
+                );
             return oversized?.Fault;
         }
         catch (WireFormatException)
@@ -59,7 +55,13 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
     /// <summary>Returns an error text if a write or a deletion would exceed the limits, and otherwise null.</summary>
     internal string? Validate(EntrySet before, ConfigEntry changed, bool isDeleted)
     {
-        if (this == default)
+        var after = before.With(changed.Kind, changed.Name, isDeleted ? null : changed);
+
+        // Only a large chain can exceed a limit, and a chain that does not read the change stays as it is.
+        if (
+            this == default
+            || ListChainsReading(after, changed).All(static it => it is { Bytes: <= BytesFree, StopsConsul: false })
+        )
         {
             return null;
         }
@@ -68,12 +70,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
             .AllIn(before, changed: null)
             .ToDictionary(static it => it.Service, static it => it.Bytes, StringComparer.Ordinal);
         var room = Math.Max(SizeLimits.ConfigEntries.AllChainsBytes, sizes.Values.Sum(SubtractFreeBytes));
-        foreach (
-            var chain in CheckedChain.AllIn(
-                before.With(changed.Kind, changed.Name, isDeleted ? null : changed),
-                changed
-            )
-        )
+        foreach (var chain in CheckedChain.AllIn(after, changed))
         {
             if (HasConsulServers && chain.StopsConsul && (chain.DependsOn(changed) || IsFirstIntention(chain)))
             {
@@ -107,6 +104,14 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
             && changed.Name == chain.Service
             && before.Find(changed.Kind, changed.Name) is null;
     }
+
+    private static IEnumerable<CheckedChain> ListChainsReading(EntrySet after, ConfigEntry changed) =>
+        changed.Kind is ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup
+            ? CheckedChain.AllIn(after, changed)
+            : EntryLinks
+                .ChainsReading(after, changed.Name)
+                .Select(service => CheckedChain.Create(after, service, changed))
+                .OfType<CheckedChain>();
 
     private static bool IsReadByCompiler(string kind) =>
         RoutingEntries.Kinds.Contains(kind)

@@ -8,7 +8,7 @@ namespace Praetor.Mesh.Entries;
 
 /// <summary>The properties of one service's discovery chain that the checks between config entries need.</summary>
 /// <remarks>
-/// Nearly every change checks the chains of all intention destinations, but affects few of them. A result is therefore
+/// Some changes check all chains, but affect few of them. A result is therefore
 /// cached, and reused while the config entries that it was computed from are unchanged. A cached result always equals
 /// that of a new compilation.
 /// </remarks>
@@ -17,6 +17,11 @@ internal sealed class CheckedChain
     // Consul checks with this name, whatever the datacenter is called. Errors show it.
     private const string Datacenter = "dc1";
 
+    private static readonly (string Kind, string Name) ProxiesKey = (
+        ConfigEntryKinds.ProxyDefaults,
+        ProxyDefaults.Global
+    );
+
     // Keyed by the service's first routing entry, so that a result is freed with that config entry. Thread-safe.
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> Kept = [];
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> KeptUnbounded = [];
@@ -24,6 +29,9 @@ internal sealed class CheckedChain
     // The value is null for a config entry that did not exist. The references are weak, because a result stays until
     // its chain is checked again, and must not keep replaced config entries alive.
     private readonly Dictionary<(string Kind, string Name), WeakReference<ConfigEntry>?> _inputs;
+
+    // Null if the compiler has not read the proxy-defaults, which are not among the other inputs.
+    private readonly ProxyDefaults? _proxies;
 
     private CheckedChain(EntrySet entries, string service, ChainPurpose purpose)
     {
@@ -34,6 +42,7 @@ internal sealed class CheckedChain
             service,
             purpose
         );
+        _proxies = found.Remove(ProxiesKey, out var proxies) ? ChainDefaults.Reduce(proxies) : null;
         _inputs = found.ToDictionary(
             static it => it.Key,
             static it => it.Value is null ? null : new WeakReference<ConfigEntry>(it.Value)
@@ -85,7 +94,7 @@ internal sealed class CheckedChain
     /// <param name="service">The service of the chain.</param>
     /// <param name="changed">
     /// The config entry that is written or deleted, if any. A result that depends on it is not cached, because the
-    /// change may be rejected.
+    /// change may be rejected. The exception is <c>proxy-defaults</c>, whose change the leader and the log both check for all chains.
     /// </param>
     /// <param name="purpose">One of the two kinds of checks.</param>
     public static CheckedChain? Create(
@@ -110,7 +119,7 @@ internal sealed class CheckedChain
         }
 
         var chain = new CheckedChain(entries, service, purpose);
-        if (changed is null || !chain.DependsOn(changed))
+        if (changed is null or { Kind: ConfigEntryKinds.ProxyDefaults } || !chain.DependsOn(changed))
         {
             results.AddOrUpdate(first, chain);
         }
@@ -132,12 +141,15 @@ internal sealed class CheckedChain
 
     /// <summary>Whether the compiler has looked for the entry of this kind and name.</summary>
     public bool DependsOn(ConfigEntry entry) =>
-        _inputs.Keys.Any(input => input.Kind == entry.Kind && NameCase.Same(input.Name, entry.Name));
+        entry.Kind == ProxiesKey.Kind
+            ? _proxies is not null && NameCase.Same(entry.Name, ProxiesKey.Name)
+            : _inputs.Keys.Any(input => input.Kind == entry.Kind && NameCase.Same(input.Name, entry.Name));
 
     private bool HoldsIn(EntrySet entries) =>
         _inputs.All(input =>
             entries.Find(input.Key.Kind, input.Key.Name) is { } present
                 ? input.Value is { } weak && weak.TryGetTarget(out var used) && ReferenceEquals(present, used)
                 : input.Value is null
-        );
+        )
+        && _proxies?.SameContent(ChainDefaults.Reduce(entries.Find(ProxiesKey.Kind, ProxiesKey.Name))) != false;
 }

@@ -14,6 +14,9 @@ public sealed class EntrySet(
     Func<string, string, IEnumerable<ConfigEntry>>? linked = null
 )
 {
+    /// <summary>What is known from the checks of earlier changes; null if nothing is known.</summary>
+    public UncheckedNames? Unchecked { get; init; }
+
     /// <summary>The defaults of all proxies; an empty record if there is no such entry.</summary>
     public ProxyDefaults Proxies =>
         find(ConfigEntryKinds.ProxyDefaults, ProxyDefaults.Global)?.As<ProxyDefaults>() ?? ProxyDefaults.Empty;

@@ -1,5 +1,6 @@
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
+using Praetor.State.ConfigEntries;
 using Praetor.State.Tables;
 
 namespace Praetor.State;
@@ -11,7 +12,10 @@ public sealed partial class StateTransaction
             (kind, name) => Schema.ConfigEntries.Find(_store, Keys.Create(kind, name)),
             ListEntries,
             (kind, key) => StateView.ToList(Schema.ConfigEntriesByLink.Prefix(_store, Keys.Create(kind, key)))
-        );
+        )
+        {
+            Unchecked = CheckHistory.Find(_store),
+        };
 
     /// <summary>
     /// Writes a config entry, unless it conflicts with other entries. Controllers own the status of gateways and
@@ -45,7 +49,7 @@ public sealed partial class StateTransaction
             Index
         );
         Schema.ConfigEntries.Put(_store, written);
-        IndexTable.Set(_store, IndexTable.ConfigEntries, Index);
+        CheckHistory.RecordChange(_store, Index, entry.Kind, entry.Name, isDeleted: false);
         ConfigEntryChanged(present, written);
         return WriteOutcome.Done;
     }
@@ -74,7 +78,7 @@ public sealed partial class StateTransaction
         }
 
         Schema.ConfigEntries.Remove(_store, key);
-        IndexTable.Set(_store, IndexTable.ConfigEntries, Index);
+        CheckHistory.RecordChange(_store, Index, kind, name, isDeleted: true);
         ConfigEntryChanged(stored, null);
         return WriteOutcome.Done;
     }

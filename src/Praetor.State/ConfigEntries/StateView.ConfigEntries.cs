@@ -1,5 +1,6 @@
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
+using Praetor.State.ConfigEntries;
 using Praetor.State.Tables;
 using Praetor.State.Watches;
 
@@ -43,6 +44,9 @@ public sealed partial class StateView
                 kind => ConfigEntries(watch, kind).Value,
                 (kind, key) => LinkedEntries(watch, Keys.Create(kind, key))
             )
+            {
+                Unchecked = CheckHistory.Find(_view),
+            }
         );
 
     private List<ConfigEntry> LinkedEntries(WatchSet? watch, byte[] prefix)

@@ -74,7 +74,10 @@ internal static class IndexTable
     public static byte[] Key(string name) => Keys.Create(name);
 
     /// <summary>An index; null if it was never set.</summary>
-    public static ulong? Find(StoreView view, string name) => ((IndexEntry?)FindLeaf(view, name)?.Value)?.Value;
+    public static ulong? Find(StoreView view, string name) => FindEntry(view, name)?.Value;
+
+    /// <summary>The record of an index, which is the same object until the index changes; null if it was never set.</summary>
+    public static IndexEntry? FindEntry(StoreView view, string name) => (IndexEntry?)FindLeaf(view, name)?.Value;
 
     /// <summary>The greatest of the indexes; 0 if none was ever set.</summary>
     public static ulong Max(StoreView view, params ReadOnlySpan<string> names)

@@ -10,7 +10,7 @@ namespace Praetor.State.Tables;
 /// <summary>The tables of the service mesh, of peerings and of federation.</summary>
 internal static partial class Schema
 {
-    /// <summary>Routers, splitters and resolvers by their kind and by each service that they name.</summary>
+    /// <summary>Routers, splitters, resolvers and ingress gateways by their kind and by each service that they name.</summary>
     public static readonly TableIndex<ConfigEntry> ConfigEntriesByLink = new(
         StoreTree.ConfigEntriesByLink,
         isUnique: false,
