@@ -77,12 +77,23 @@ public static class InstanceFilter
         JoinedChecks.Decisive(instance.Checks).All(static check => !HealthStatus.IsDown(check.Status));
 
     /// <summary>Whether metadata has all of the wanted pairs.</summary>
-    public static bool HasMeta(
-        IReadOnlyDictionary<string, string>? meta,
-        IReadOnlyDictionary<string, string>? wanted
-    ) =>
-        wanted is null
-        || wanted.All(pair => meta is not null && meta.TryGetValue(pair.Key, out var value) && value == pair.Value);
+    public static bool HasMeta(IReadOnlyDictionary<string, string>? meta, IReadOnlyDictionary<string, string>? wanted)
+    {
+        if (wanted is null)
+        {
+            return true;
+        }
+
+        foreach (var (key, value) in wanted)
+        {
+            if (meta is null || !meta.TryGetValue(key, out var present) || present != value)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     // Old clients send a single tag in a separate field.
     private static TagCondition WantedTags(this ServiceSpecificRequest request) =>

@@ -20,11 +20,23 @@ public sealed class InstanceList(CheckServiceNode[] instances) : IReadOnlyList<C
     /// <summary>The instances without a critical check. All readers share this list too.</summary>
     public InstanceList NotCritical => Selected(ref _notCritical, InstanceFilter.IsNotCritical);
 
+    /// <summary>One instance's service if all have exactly its name and peer, and otherwise null.</summary>
+    public NodeService? SoleService => field ??= FindSoleService();
+
     public CheckServiceNode this[int index] => instances[index];
 
     public IEnumerator<CheckServiceNode> GetEnumerator() => instances.AsEnumerable().GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    private NodeService? FindSoleService() =>
+        instances is [{ Service: { } first }, ..]
+        && Array.TrueForAll(
+            instances,
+            it => it.Service?.Service == first.Service && it.Service.PeerName == first.PeerName
+        )
+            ? first
+            : null;
 
     private InstanceList Selected(ref InstanceList? selected, Predicate<CheckServiceNode> isWanted)
     {

@@ -62,16 +62,22 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                var (index, nodes) = view.Nodes(watch, peer: request.PeerName);
-                var readable = permissions.Readable(nodes, CatalogPermissions.CanRead);
-                var wanted = request.NodeMetaFilters is { } meta
-                    ? [.. readable.Where(node => InstanceFilter.HasMeta(node.Meta, meta))]
-                    : readable;
+                var (index, nodes) = view.Nodes(watch, request.PeerName, request.NodeMetaFilters);
+                var readable = permissions.ReadsAllNodes
+                    ? nodes
+                    : permissions.Readable(nodes, CatalogPermissions.CanRead);
                 return new IndexedNodes
                 {
                     Index = index,
-                    Nodes = filter.Apply(wanted).NearestFirst(request.Source, settings, view, static node => node.Name),
-                    ResultsFilteredByAcls = readable.Count < nodes.Count,
+                    Nodes = filter
+                        .Apply(readable)
+                        .NearestFirst(request.Source, settings, view, static node => node.Name),
+                    // The flag must not depend on the metadata filter. Otherwise a client could use it to guess the
+                    // metadata of a hidden node.
+                    ResultsFilteredByAcls =
+                        request.NodeMetaFilters is null || permissions.ReadsAllNodes
+                            ? readable.Count < nodes.Count
+                            : !view.Nodes(null, request.PeerName).Value.All(permissions.CanRead),
                 };
             },
             cancellationToken
@@ -134,7 +140,7 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                var found = ReadInstances(request, view, watch);
+                var found = ReadInstances(request, view, watch, permissions);
                 // Check the service's own permission too, because its proxies are registered under other names.
                 var isHidden =
                     request.Connect && !permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
@@ -164,7 +170,8 @@ internal sealed class CatalogReadHandlers(
     private static Indexed<IReadOnlyList<ServiceNode>> ReadInstances(
         ServiceSpecificRequest request,
         StateView view,
-        WatchSet? watch
+        WatchSet? watch,
+        Authorizer permissions
     )
     {
         if (request.ServiceAddress.Length > 0)
@@ -182,7 +189,7 @@ internal sealed class CatalogReadHandlers(
             return view.ConnectServiceNodes(watch, request.Service);
         }
 
-        return view.ServiceNodes(watch, request.Service);
+        return view.ServiceNodes(watch, request.Service, HealthHandlers.FindEarlyNodeMeta(request, view, permissions));
     }
 
     private ValueTask<RpcResult<IndexedNodeServices>> NodeServicesAsync(

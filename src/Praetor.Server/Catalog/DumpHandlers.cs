@@ -71,6 +71,11 @@ internal sealed class DumpHandlers(BlockingQuery queries)
 
     private static IndexedNodeDump Readable(Indexed<IReadOnlyList<NodeDump>> found, Authorizer permissions)
     {
+        if (permissions.ReadsCatalog)
+        {
+            return new IndexedNodeDump { Index = found.Index, Dump = found.Value };
+        }
+
         var readable = found
             .Value.Where(node => permissions.CanRead(AclResource.Node, node.Node, node.PeerName))
             .Select(node => Readable(node, permissions))
@@ -107,8 +112,8 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                     : view.AllInstances(watch, request.PeerName);
                 var links = isWhole ? new GatewayLinks(view, watch).All() : new(0, []);
                 var (ownReadable, importedReadable) = (
-                    permissions.Readable(own.Value, CatalogPermissions.CanRead),
-                    permissions.Readable(imported.Value, CatalogPermissions.CanRead)
+                    permissions.ReadableInstances(own.Value),
+                    permissions.ReadableInstances(imported.Value)
                 );
                 var gateways = permissions.Readable(links.Value, CanRead);
                 return new ServiceDump

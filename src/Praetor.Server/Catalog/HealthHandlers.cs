@@ -171,8 +171,8 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         RecordFilter<CheckServiceNode> filter
     )
     {
-        var found = ReadInstances(request, view, watch);
-        var readable = found with { Value = permissions.Readable(found.Value, CatalogPermissions.CanRead) };
+        var found = ReadInstances(request, view, watch, permissions);
+        var readable = found with { Value = permissions.ReadableInstances(found.Value) };
         var (index, instances) = central?.Merge(readable, view, watch) ?? readable;
         var wanted = request.Select(filter.Apply(instances));
         return new IndexedCheckServiceNodes
@@ -186,7 +186,8 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
     private static Indexed<IReadOnlyList<CheckServiceNode>> ReadInstances(
         ServiceSpecificRequest request,
         StateView view,
-        WatchSet? watch
+        WatchSet? watch,
+        Authorizer permissions
     )
     {
         if (request.Ingress)
@@ -202,8 +203,23 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             return view.CheckConnectServiceNodes(watch, request.Service);
         }
 
-        return view.CheckServiceNodes(watch, request.Service);
+        return view.CheckServiceNodes(watch, request.Service, FindEarlyNodeMeta(request, view, permissions));
     }
+
+    /// <summary>
+    /// Returns the request's node metadata if the state store may select by it, and otherwise null. The flag for hidden
+    /// instances and the index of a merged configuration must not depend on that selection.
+    /// </summary>
+    internal static IReadOnlyDictionary<string, string>? FindEarlyNodeMeta(
+        ServiceSpecificRequest request,
+        StateView view,
+        Authorizer permissions
+    ) =>
+        request is { NodeMetaFilters: { } meta, MergeCentralConfig: false }
+        && view.CheckServiceNodes(null, request.Service).Value is var all
+        && permissions.ReadableInstances(all).Count == all.Count
+            ? meta
+            : null;
 
     private ValueTask<RpcResult<ServiceVersions>> ServiceVersionsAsync(
         ServiceVersionsRequest request,
@@ -231,7 +247,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         from name in (request.Services ?? []).Distinct(NameCase.Comparer)
         where name.Length > 0 && permissions.CanRead(AclResource.Service, name, "")
         let found = view.CheckServiceNodes(null, ServiceKey.Local(name))
-        let readable = permissions.Readable(found.Value, CatalogPermissions.CanRead).Count
+        let readable = permissions.ReadableInstances(found.Value).Count
         // An anonymous client must not learn that ACLs have hidden some instances.
         where readable > 0 && (readable == found.Value.Count || permissions.IsAnonymous)
         select new ServiceVersion
@@ -255,12 +271,14 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             (view, watch, permissions, filter) =>
             {
                 var (index, checks) = query(view, watch, nodeMeta);
-                var readable = permissions.Readable(checks, CatalogPermissions.CanRead);
+                var readable = permissions.ReadsCatalog
+                    ? checks
+                    : permissions.Readable(checks, CatalogPermissions.CanRead);
 
                 // The flag must not depend on the metadata filter. Otherwise a client could use it to guess the
                 // metadata of a hidden node.
                 var isFiltered =
-                    nodeMeta is null || permissions.AllowsEverything
+                    nodeMeta is null || permissions.ReadsCatalog
                         ? readable.Count < checks.Count
                         : !query(view, null, null).Value.All(permissions.CanRead);
                 return new IndexedHealthChecks

@@ -324,8 +324,10 @@ internal sealed partial class MemberReconciler(
     private IEnumerable<string> Unknown(ImmutableArray<SerfMember> members)
     {
         var (names, state) = (Names(members), store.View());
-        return from check in state.ChecksInState(null, HealthStatus.Any, peer: "").Value
-            where check.CheckID == MemberRegistration.SerfHealth && !names.Contains(check.Node)
+        return from node in state.Nodes(null, peer: "").Value
+            where !names.Contains(node.Name)
+            let check = state.FindCheck(node.Name, MemberRegistration.SerfHealth, peer: "")
+            where check?.CheckID == MemberRegistration.SerfHealth
             select check.Node;
     }
 

@@ -47,7 +47,7 @@ internal sealed class ServiceLists
         var reply = new IndexedServices
         {
             Index = index,
-            Services = hasFilter ? view.FilterServices(request.PeerName, IsWanted) : services,
+            Services = hasFilter ? view.FilterServices(request.PeerName, request.NodeMetaFilters, IsWanted) : services,
             // This flag must not depend on the filter, or a client could guess the contents of a hidden service.
             ResultsFilteredByAcls = readable.Count < all.Count,
         };

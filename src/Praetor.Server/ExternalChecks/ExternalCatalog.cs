@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ExternalChecks;
 using Praetor.Model.Operations;
@@ -18,6 +19,11 @@ internal static class ExternalCatalog
     // A probe counts against the concurrency limit until its timeout.
     private static readonly GoDuration TimeoutMax = GoDuration.FromSeconds(60);
 
+    private static readonly WireMap<string> ExternalMeta = WireMap.FromArrays<string>(
+        [ExternalNodes.MetaKey],
+        ["true"]
+    );
+
     /// <summary>Returns an empty list while the feature is off.</summary>
     public static IReadOnlyList<string> GetNetworks(StateView view, WatchSet? watch) =>
         view.SystemMetadata(watch, ExternalCheckSetting.MetadataKey).Value?.Value.Split(',') ?? [];
@@ -29,9 +35,8 @@ internal static class ExternalCatalog
     /// <summary>Lists the checks that the leader runs while the feature is on. A peer's are never among them.</summary>
     public static IReadOnlyList<HealthCheck> ListChecks(StateView view, WatchSet? watch) =>
         [
-            .. view.Nodes(watch, peer: "")
-                .Value.Where(ExternalNodes.IsExternal)
-                .SelectMany(node => view.NodeChecks(watch, node.Name, peer: "").Value)
+            .. view.Nodes(watch, peer: "", ExternalMeta)
+                .Value.SelectMany(node => view.NodeChecks(watch, node.Name, peer: "").Value)
                 .Where(HasTarget),
         ];
 

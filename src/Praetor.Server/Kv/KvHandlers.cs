@@ -112,10 +112,9 @@ internal sealed class KvHandlers(
                 (view, watch, permissions) =>
                 {
                     var (index, entries) = view.KvList(watch, request.Key);
-                    var readable = permissions.Readable(
-                        entries,
-                        static (permissions, entry) => CanRead(permissions, entry.Key)
-                    );
+                    var readable = CanReadAll(permissions, request.Key)
+                        ? entries
+                        : permissions.Readable(entries, static (permissions, entry) => CanRead(permissions, entry.Key));
                     return new IndexedDirEntries
                     {
                         Index = index,
@@ -157,7 +156,8 @@ internal sealed class KvHandlers(
                     watch,
                     request.Prefix,
                     request.Separator,
-                    permissions.AllowsEverything ? null : IsVisible
+                    CanReadAll(permissions, request.Prefix) ? null : IsVisible,
+                    directory => CanReadAll(permissions, directory)
                 );
                 return new IndexedKeyList
                 {
@@ -181,6 +181,9 @@ internal sealed class KvHandlers(
         op == KvOp.DeleteTree
             ? permissions.RequireTreeWrite(key.Span)
             : permissions.Require(AclResource.Key, AclAccess.Write, key.Span);
+
+    private static bool CanReadAll(Authorizer permissions, ByteString prefix) =>
+        permissions.AllowsPrefix(AclResource.Key, AclAccess.Read, prefix.Span);
 
     internal static bool CanRead(Authorizer permissions, ByteString key) =>
         permissions.Allows(AclResource.Key, AclAccess.Read, key.Span);

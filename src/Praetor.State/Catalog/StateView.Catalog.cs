@@ -10,19 +10,24 @@ public sealed partial class StateView
     // The minimum length of a node ID prefix. Consul accepts a unique prefix in place of the ID.
     private const int IdPrefixMin = 2;
 
-    // Unlike the table of instances, the table of services does not change when a check changes.
-    private static readonly BranchValues<ServiceRecord, WireMap<IReadOnlyList<string>?>> TagsByService = new(
-        Schema.Services,
-        static records => CollectTags(records.Select(static it => it.Service))
-    );
-
     /// <summary>All nodes, by name.</summary>
     /// <param name="watch">Collects the keys that the result depends on.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
-    public Indexed<IReadOnlyList<Node>> Nodes(WatchSet? watch, string peer)
+    /// <param name="meta">Pairs that the metadata of a node must contain; null for no condition.</param>
+    public Indexed<IReadOnlyList<Node>> Nodes(
+        WatchSet? watch,
+        string peer,
+        IReadOnlyDictionary<string, string>? meta = null
+    )
     {
         WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer));
-        var nodes = ToList(Schema.Nodes.Prefix(_view, Keys.Create(peer)));
+        var nodes = NodeMetaIndex.Find(_view, peer, meta);
+        if (nodes is null)
+        {
+            nodes = ToList(Schema.Nodes.Prefix(_view, Keys.Create(peer)));
+            nodes.RemoveAll(node => !InstanceFilter.HasMeta(node.Meta, meta));
+        }
+
         return new(IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Nodes, peer)), nodes);
     }
 
@@ -52,59 +57,17 @@ public sealed partial class StateView
     public string FindVirtualIP(ServiceKey service) =>
         Schema.VirtualIPs.Find(_view, Keys.Create(service)) is { } found ? VirtualAddress.Format(found.IP) : "";
 
-    /// <summary>
-    /// The names of all services, each with the tags that any of its instances has. All readers get the same object
-    /// until a service changes.
-    /// </summary>
-    /// <param name="watch">Collects the keys that the result depends on.</param>
-    /// <param name="peer">The peer they were imported from; empty for our own.</param>
-    /// <param name="withNodes">Whether the index and the watch also cover the nodes, which a filter can test.</param>
-    public Indexed<WireMap<IReadOnlyList<string>?>> Services(WatchSet? watch, string peer, bool withNodes = false)
-    {
-        WatchIndex(watch, IndexTable.Scoped(IndexTable.Services, peer));
-        var index = IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Services, peer));
-        if (withNodes)
-        {
-            WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer));
-            index = Math.Max(index, IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Nodes, peer)));
-        }
-
-        return new(index, TagsByService.Get(_view, Keys.Create(peer)));
-    }
-
-    /// <summary>Like <see cref="Services"/>, but only the wanted instances count. It tests every instance.</summary>
-    public WireMap<IReadOnlyList<string>?> FilterServices(string peer, Func<ServiceNode, bool> isWanted) =>
-        CollectTags(
-            from instance in ToList(Schema.Instances.Prefix(_view, Keys.Create(peer)))
-            where isWanted(ToServiceNode(instance))
-            select instance.Service
-        );
-
-    private static WireMap<IReadOnlyList<string>?> CollectTags(IEnumerable<NodeService> instances)
-    {
-        var tags = new Dictionary<string, SortedSet<string>>(StringComparer.Ordinal);
-        foreach (var instance in instances)
-        {
-            if (!tags.TryGetValue(instance.Service, out var union))
-            {
-                tags[instance.Service] = union = new(StringComparer.Ordinal);
-            }
-
-            foreach (var tag in instance.Tags ?? [])
-            {
-                union.Add(tag);
-            }
-        }
-
-        return WireMap.FromArrays<IReadOnlyList<string>?>([.. tags.Keys], [.. tags.Values.Select(Enumerable.ToArray)]);
-    }
-
     /// <summary>The instances of a service with the addresses of their nodes, by node and ID.</summary>
-    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodes(WatchSet? watch, ServiceKey service)
+    /// <inheritdoc cref="CheckServiceNodes" path="/param"/>
+    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodes(
+        WatchSet? watch,
+        ServiceKey service,
+        IReadOnlyDictionary<string, string>? nodeMeta = null
+    )
     {
-        var instances = ToList(Schema.Instances.Prefix(_view, Keys.Create(service)));
+        var instances = InstanceLists.Get(_view, Keys.Create(service));
         var index = ServiceIndex(watch, service, instances.Count > 0, withChecks: false);
-        return new(index, instances.ConvertAll(ToServiceNode));
+        return new(index, [.. OnNodesWith(nodeMeta, instances, service).Select(ToServiceNode)]);
     }
 
     /// <summary>The instances with the given service address, sorted by service, node and ID.</summary>

@@ -30,21 +30,11 @@ public sealed partial class StateView
     /// The lists of <see cref="CheckServiceNodes"/> for all of our own services, by name. An unchanged service costs
     /// two lookups.
     /// </summary>
-    public Indexed<IReadOnlyList<IReadOnlyList<CheckServiceNode>>> InstancesByService(WatchSet? watch)
-    {
-        var lists = new List<IReadOnlyList<CheckServiceNode>>();
-        var rest = Schema.Instances.From(_view, Keys.Create(""));
-        while (rest.MoveNext() && rest.Current.Service is { PeerName: "" } service)
-        {
-            var prefix = Keys.Create("", service.Service);
-            lists.Add(InstanceLists.Get(_view, prefix));
-            // The first key that does not have the prefix.
-            prefix[^1]++;
-            rest = Schema.Instances.From(_view, prefix);
-        }
-
-        return new(CatalogIndex(watch, ""), lists);
-    }
+    public Indexed<IReadOnlyList<IReadOnlyList<CheckServiceNode>>> InstancesByService(WatchSet? watch) =>
+        new(
+            CatalogIndex(watch, ""),
+            [.. ListServicePrefixes(_view, "").Select(prefix => InstanceLists.Get(_view, prefix))]
+        );
 
     /// <summary>The local checks whose status is not passing. The catalog accepts any string as a status.</summary>
     public IReadOnlyList<HealthCheck> FailingChecks()

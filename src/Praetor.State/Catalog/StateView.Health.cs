@@ -28,17 +28,17 @@ public sealed partial class StateView
     )
     {
         var key = Keys.Create(service);
-        var checks = ToList(Schema.ChecksByServiceName.Prefix(_view, key));
         if (nodeMeta is null)
         {
             watch?.AddPrefix(this, Schema.ChecksByServiceName.Tree, key);
-            return new(ChecksIndex(service.Peer), checks);
+            return new(ChecksIndex(service.Peer), ToList(Schema.ChecksByServiceName.Prefix(_view, key)));
         }
 
         // With a node filter, Consul was observed to return the service's index, which node and check changes also
         // advance.
-        var index = ServiceIndex(watch, service, Schema.Instances.Any(_view, key), withChecks: true);
-        return new(index, OnNodesWith(nodeMeta, checks, service.Peer));
+        var instances = Schema.Instances.Count(_view, key);
+        var index = ServiceIndex(watch, service, instances > 0, withChecks: true);
+        return new(index, ChecksOnNodesWith(nodeMeta, Schema.ChecksByServiceName.Tree, key, service.Peer, instances));
     }
 
     /// <summary>The checks of a status, or all of them for <see cref="HealthStatus.Any"/>, by node and ID.</summary>
@@ -53,39 +53,46 @@ public sealed partial class StateView
         IReadOnlyDictionary<string, string>? nodeMeta = null
     )
     {
-        List<HealthCheck> checks;
-        if (status == HealthStatus.Any)
-        {
-            watch?.AddPrefix(this, Schema.Checks.Tree, Keys.Create(peer));
-            checks = ToList(Schema.Checks.Prefix(_view, Keys.Create(peer)));
-        }
-        else
-        {
-            watch?.AddPrefix(this, Schema.ChecksByStatus.Tree, Keys.Create(peer, status));
-            checks = ToList(Schema.ChecksByStatus.Prefix(_view, Keys.Create(peer, status)));
-        }
-
+        (int tree, byte[] key) =
+            status == HealthStatus.Any
+                ? (Schema.Checks.Tree, [])
+                : (Schema.ChecksByStatus.Tree, Keys.Create(peer, status));
+        byte[] prefix = [.. key, .. Keys.Create(peer)];
+        watch?.AddPrefix(this, tree, prefix);
         if (nodeMeta is null)
         {
-            return new(ChecksIndex(peer), checks);
+            return new(ChecksIndex(peer), ListChecks(tree, prefix));
         }
 
         var nodes = IndexTable.Scoped(IndexTable.Nodes, peer);
         WatchIndex(watch, nodes);
-        return new(Math.Max(ChecksIndex(peer), IndexTable.Max(_view, nodes)), OnNodesWith(nodeMeta, checks, peer));
+        return new(
+            Math.Max(ChecksIndex(peer), IndexTable.Max(_view, nodes)),
+            ChecksOnNodesWith(nodeMeta, tree, key, peer, int.MaxValue)
+        );
     }
 
     /// <summary>
     /// The instances of a service with their nodes and checks, sorted by node and ID. An unchanged instance or list is
     /// the same object in every result, so callers can cache derived values by its identity.
     /// </summary>
-    public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, ServiceKey service)
+    /// <param name="watch">Collects the keys that the result depends on.</param>
+    /// <param name="service">The service.</param>
+    /// <param name="nodeMeta">Pairs that the metadata of an instance's node must contain; null for no condition.</param>
+    public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(
+        WatchSet? watch,
+        ServiceKey service,
+        IReadOnlyDictionary<string, string>? nodeMeta = null
+    )
     {
         var instances = InstanceLists.Get(
             _view,
             Keys.In(stackalloc byte[KeyWriter.StackSize], service.Peer, service.Name)
         );
-        return new(ServiceIndex(watch, service, instances.Count > 0, withChecks: true), instances);
+        return new(
+            ServiceIndex(watch, service, instances.Count > 0, withChecks: true),
+            OnNodesWith(nodeMeta, instances, service)
+        );
     }
 
     /// <summary>The instances that accept mesh traffic for a service, with their nodes and checks.</summary>
@@ -97,18 +104,55 @@ public sealed partial class StateView
 
     private ulong ChecksIndex(string peer) => IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Checks, peer));
 
-    private List<HealthCheck> OnNodesWith(
-        IReadOnlyDictionary<string, string> nodeMeta,
-        List<HealthCheck> checks,
-        string peer
+    private IReadOnlyList<CheckServiceNode> OnNodesWith(
+        IReadOnlyDictionary<string, string>? nodeMeta,
+        InstanceList instances,
+        ServiceKey service
     )
     {
+        if (nodeMeta is null)
+        {
+            return instances;
+        }
+
+        // Looking up a node's instances costs about as much as testing eight instances.
+        return NodeMetaIndex.Find(_view, service.Peer, nodeMeta, countMax: instances.Count / 8) is { } nodes
+            ?
+            [
+                .. nodes.SelectMany(node =>
+                    ToList(Schema.Instances.Prefix(_view, Keys.Create(service.Peer, service.Name, node.Name)))
+                ),
+            ]
+            : [.. instances.Where(it => InstanceFilter.HasMeta(it.Node?.Meta, nodeMeta))];
+    }
+
+    /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain.</param>
+    /// <param name="tree">The table of checks, or one of its indexes.</param>
+    /// <param name="key">The part of that tree's keys which precedes the primary key.</param>
+    /// <param name="peer">The peer that the checks were imported from; empty for our own.</param>
+    /// <param name="nodesMax">With more matching nodes, it is faster to test the node of each check.</param>
+    private List<HealthCheck> ChecksOnNodesWith(
+        IReadOnlyDictionary<string, string> nodeMeta,
+        int tree,
+        byte[] key,
+        string peer,
+        int nodesMax
+    )
+    {
+        if (NodeMetaIndex.Find(_view, peer, nodeMeta, nodesMax) is { } nodes)
+        {
+            return [.. nodes.SelectMany(node => ListChecks(tree, [.. key, .. Keys.Create(peer, node.Name)]))];
+        }
+
+        var checks = ListChecks(tree, [.. key, .. Keys.Create(peer)]);
         checks.RemoveAll(check =>
-            Schema.Nodes.Find(_view, Keys.Create(peer, check.Node)) is not { } node
-            || !InstanceFilter.HasMeta(node.Meta, nodeMeta)
+            FindNodeByName(check.Node, peer) is not { } node || !InstanceFilter.HasMeta(node.Meta, nodeMeta)
         );
         return checks;
     }
+
+    private List<HealthCheck> ListChecks(int tree, byte[] prefix) =>
+        ToList(new TableCursor<HealthCheck>(_view.Tree(tree).Prefix(prefix)));
 
     private (ulong Index, List<CheckServiceNode> Instances) ConnectInstances(
         WatchSet? watch,

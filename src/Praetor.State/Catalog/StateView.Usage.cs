@@ -1,5 +1,5 @@
-using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
+using Praetor.State.Catalog;
 using Praetor.State.Tables;
 using Praetor.State.Watches;
 
@@ -7,8 +7,10 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    private const string ConnectNative = "connect-native";
-    private const string ConsulService = "consul";
+    private static readonly BranchTotals<ServiceRecord, InstanceCounts> CountsOfInstances = new(
+        static record => InstanceCounts.Of(record.Service),
+        InstanceCounts.Add
+    );
 
     /// <summary>The number of KV entries.</summary>
     public int KeyCount => Schema.Kv.Count(_view);
@@ -23,19 +25,19 @@ public sealed partial class StateView
             IndexTable.Scoped(IndexTable.Services, peer: "")
         );
 
-    /// <summary>How many instances of proxies and gateways there are. It reads one record for each name.</summary>
-    public int CountProxies() =>
-        ToList(Schema.KindNames.Prefix(_view, Keys.Create("")))
-            .Where(static it => it.Kind != ServiceKinds.Typical)
-            .Sum(static it => it.Count);
+    /// <summary>How many instances of proxies and gateways there are.</summary>
+    public int CountProxies() => CountsOfInstances.Get(_view, Schema.Services, Keys.Create("")).NotTypical;
 
     /// <summary>How many config entries there are, by kind; kinds without any are missing.</summary>
     public IReadOnlyDictionary<string, int> ConfigEntryCounts()
     {
         var counts = new SortedList<string, int>(StringComparer.Ordinal);
-        foreach (var entry in Schema.ConfigEntries.Prefix(_view, []))
+        var rest = Schema.ConfigEntries.Prefix(_view, []);
+        while (rest.MoveNext())
         {
-            counts[entry.Kind] = counts.GetValueOrDefault(entry.Kind) + 1;
+            var prefix = Keys.Create(rest.Current.Kind);
+            counts[rest.Current.Kind] = Schema.ConfigEntries.Count(_view, prefix);
+            rest = Schema.ConfigEntries.After(_view, prefix);
         }
 
         return counts;
@@ -46,45 +48,14 @@ public sealed partial class StateView
     {
         WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer: ""));
         WatchIndex(watch, IndexTable.Scoped(IndexTable.Services, peer: ""));
-        var connect = new SortedList<string, int>(StringComparer.Ordinal)
-        {
-            [ServiceKinds.ApiGateway] = 0,
-            [ConnectNative] = 0,
-            [ServiceKinds.ConnectProxy] = 0,
-            [ServiceKinds.IngressGateway] = 0,
-            [ServiceKinds.MeshGateway] = 0,
-            [ServiceKinds.TerminatingGateway] = 0,
-        };
-        var names = new HashSet<string>(StringComparer.Ordinal);
-        var (instances, billable) = (0, 0);
-        foreach (var record in Schema.Instances.Prefix(_view, Keys.Create("")))
-        {
-            if (record.Service is not { } service)
-            {
-                continue;
-            }
-
-            instances++;
-            names.Add(service.Service);
-            billable += service.Kind == ServiceKinds.Typical && service.Service != ConsulService ? 1 : 0;
-            if (service.Connect.Native)
-            {
-                connect[ConnectNative]++;
-            }
-
-            if (connect.TryGetValue(service.Kind, out var count))
-            {
-                connect[service.Kind] = count + 1;
-            }
-        }
-
+        var counts = CountsOfInstances.Get(_view, Schema.Services, Keys.Create(""));
         var usage = new ServiceUsage
         {
-            Services = names.Count,
-            ServiceInstances = instances,
-            ConnectServiceInstances = connect,
-            BillableServiceInstances = billable,
-            Nodes = Nodes(null, peer: "").Value.Count,
+            Services = Services(null, peer: "").Value.Count,
+            ServiceInstances = counts.All,
+            ConnectServiceInstances = counts.ListMeshKinds(),
+            BillableServiceInstances = counts.Billable,
+            Nodes = Schema.Nodes.Count(_view, Keys.Create("")),
         };
         return new(UsageIndex, usage);
     }

@@ -8,6 +8,9 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
+    private static readonly BranchTotals<DirEntry, ulong> NewestEntries = new(static it => it.ModifyIndex, Math.Max);
+    private static readonly BranchTotals<Tombstone, ulong> NewestTombstones = new(static it => it.Index, Math.Max);
+
     /// <summary>The index of the newest tombstone, even if it was reaped. 0 if there never was one.</summary>
     public ulong NewestTombstone => IndexTable.Max(_view, IndexTable.Tombstones);
 
@@ -39,39 +42,53 @@ public sealed partial class StateView
     /// prefix. An empty separator truncates nothing.
     /// </summary>
     /// <remarks>A hidden key does not reveal its parent prefix either.</remarks>
+    /// <param name="watch">Collects the keys that the result depends on.</param>
+    /// <param name="prefix">The beginning of the keys.</param>
+    /// <param name="separator">Ends the name of a directory.</param>
+    /// <param name="isVisible">Selects the keys; null if all are visible.</param>
+    /// <param name="isAllVisible">
+    /// Whether every key of a directory is visible. The keys of such a directory are skipped instead of being tested.
+    /// </param>
     public Indexed<IReadOnlyList<ByteString>> KvListKeys(
         WatchSet? watch,
         ByteString prefix,
         ByteString separator,
-        Func<ByteString, bool>? isVisible = null
+        Func<ByteString, bool>? isVisible = null,
+        Func<ByteString, bool>? isAllVisible = null
     )
     {
         watch?.AddPrefix(this, Schema.Kv.Tree, prefix.Span);
         var keys = new List<ByteString>();
-        var max = 0UL;
-        foreach (var entry in Schema.Kv.Prefix(_view, prefix.Span))
+        var mayBeSkipped = false;
+        var rest = Schema.Kv.From(_view, prefix.Span);
+        while (rest.MoveNext() && rest.Current.Key is var key && key.Span.StartsWith(prefix.Span))
         {
-            max = Math.Max(max, entry.ModifyIndex);
-            if (isVisible?.Invoke(entry.Key) == false)
+            // The skip waits for a directory's second key, because a search costs more than one step.
+            if (mayBeSkipped && key.Span.StartsWith(keys[^1].Span))
+            {
+                mayBeSkipped = false;
+                if (isVisible is null || isAllVisible?.Invoke(keys[^1]) == true)
+                {
+                    rest = Schema.Kv.After(_view, keys[^1].Span);
+                    continue;
+                }
+            }
+
+            if (isVisible?.Invoke(key) == false)
             {
                 continue;
             }
 
-            var cut = separator.IsEmpty ? -1 : entry.Key.Span[prefix.Length..].IndexOf(separator.Span);
-            if (cut < 0)
+            var cut = separator.IsEmpty ? -1 : key.Span[prefix.Length..].IndexOf(separator.Span);
+            var name = cut < 0 ? key.Span : key.Span[..(prefix.Length + cut + separator.Length)];
+            if (cut < 0 || keys.Count == 0 || !keys[^1].Span.SequenceEqual(name))
             {
-                keys.Add(entry.Key);
-                continue;
-            }
-
-            var name = entry.Key.Span[..(prefix.Length + cut + separator.Length)];
-            if (keys.Count == 0 || !keys[^1].Span.SequenceEqual(name))
-            {
-                keys.Add(ByteString.Copy(name));
+                keys.Add(cut < 0 ? key : ByteString.Copy(name));
+                mayBeSkipped = cut >= 0;
             }
         }
 
-        return new(KvListIndex(prefix, max), keys);
+        return new(KvListIndex(prefix, NewestEntries.Get(_view, Schema.Kv, prefix.Span)), keys);
     }
 
     /// <summary>Enumerates the KV entries that have a TTL, starting with the earliest deadline.</summary>
@@ -93,11 +110,7 @@ public sealed partial class StateView
         }
 
         var isEmpty = max == 0;
-        foreach (var tombstone in Schema.Tombstones.Prefix(_view, prefix.Span))
-        {
-            max = Math.Max(max, tombstone.Index);
-        }
-
+        max = Math.Max(max, NewestTombstones.Get(_view, Schema.Tombstones, prefix.Span));
         if (max == 0)
         {
             return KvTableIndex();

@@ -9,28 +9,36 @@ namespace Praetor.State.Tables;
 /// holds the records. Any change replaces that subtree, which invalidates the value.
 /// </summary>
 /// <param name="table">Holds the records.</param>
-/// <param name="compute">Gets the records in order. Its result depends on nothing else, and is never changed.</param>
+/// <param name="compute">
+/// Gets the view and the records in order. Its result must depend only on those records, and is never changed.
+/// </param>
 internal sealed class BranchValues<
     TRecord,
     [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicParameterlessConstructor)] TValue
->(Table<TRecord> table, Func<List<TRecord>, TValue> compute)
+>(Table<TRecord> table, TValue empty, Func<StoreView, TableCursor<TRecord>, TValue> compute)
     where TRecord : class
     where TValue : class
 {
-    private readonly TValue _empty = compute([]);
     private readonly ConditionalWeakTable<RadixNode, TValue> _values = [];
+
+    /// <summary>Creates a cache whose function gets the records as a list.</summary>
+    public BranchValues(Table<TRecord> table, Func<List<TRecord>, TValue> compute)
+        : this(table, compute([]), (_, records) => compute(StateView.ToList(records))) { }
 
     /// <summary>The value of the records whose keys begin with the prefix.</summary>
     public TValue Get(StoreView view, ReadOnlySpan<byte> prefix) =>
         view.Tree(table.Tree).Covering(prefix) switch
         {
-            null => _empty,
+            null => empty,
             // An open transaction can still modify its nodes in place, so its values are not cached.
             var branch => view is StoreRoot
-                ? _values.GetOrAdd(branch, static (it, values) => values.Compute(it), this)
-                : Compute(branch),
+                ? _values.GetOrAdd(
+                    branch,
+                    static (it, from) => from.Values.Compute(from.View, it),
+                    (Values: this, View: view)
+                )
+                : Compute(view, branch),
         };
 
-    private TValue Compute(RadixNode branch) =>
-        compute(StateView.ToList(new TableCursor<TRecord>(RadixCursor.Below(branch))));
+    private TValue Compute(StoreView view, RadixNode branch) => compute(view, new(RadixCursor.Below(branch)));
 }

@@ -38,12 +38,20 @@ internal static partial class Schema
         static (node, ref keys) => keys.Add(AddressKey(node.Address, node.PeerName))
     );
 
+    /// <summary>Nodes by peer and by each pair of their metadata. See <see cref="NodeMetaIndex"/>.</summary>
+    public static readonly TableIndex<Node> NodesByMeta = new(
+        StoreTree.NodesByMeta,
+        isUnique: false,
+        NodeMetaIndex.AddKeys
+    );
+
     /// <summary>Nodes by peer and name.</summary>
     public static readonly Table<Node> Nodes = new(
         StoreTree.Nodes,
         static node => Keys.Create(node.PeerName, node.Name),
         NodesById,
-        NodesByAddress
+        NodesByAddress,
+        NodesByMeta
     );
 
     /// <summary>Services that take mesh traffic for a service, by peer and the name of that service.</summary>

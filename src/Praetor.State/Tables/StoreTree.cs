@@ -6,6 +6,7 @@ internal enum StoreTree
     Nodes,
     NodesById,
     NodesByAddress,
+    NodesByMeta,
     Services,
     ServicesByProxied,
     ServicesByAddress,

@@ -12,6 +12,7 @@ internal sealed class Table<T>
 {
     private readonly Func<T, byte[]> _key;
     private readonly TableIndex<T>[] _indexes;
+    private readonly BranchTotals<T, int> _counts = new(static _ => 1, static (left, right) => left + right);
 
     /// <param name="tree">The number of the tree of the primary index.</param>
     /// <param name="key">A record's primary key.</param>
@@ -31,6 +32,9 @@ internal sealed class Table<T>
 
     public int Count(StoreView view) => view.Tree(Tree).Count;
 
+    /// <summary>The number of records whose primary keys begin with the prefix.</summary>
+    public int Count(StoreView view, ReadOnlySpan<byte> prefix) => _counts.Get(view, this, prefix);
+
     /// <summary>The record with the primary key, or null.</summary>
     public T? Find(StoreView view, ReadOnlySpan<byte> key) => As(view.Tree(Tree).Find(key));
 
@@ -42,6 +46,19 @@ internal sealed class Table<T>
 
     /// <summary>The records whose primary keys are the given one or greater, in order.</summary>
     public TableCursor<T> From(StoreView view, ReadOnlySpan<byte> key) => new(view.Tree(Tree).From(key));
+
+    /// <summary>The records whose primary keys are greater than all keys with the prefix, in order.</summary>
+    public TableCursor<T> After(StoreView view, ReadOnlySpan<byte> prefix)
+    {
+        var next = prefix.TrimEnd(byte.MaxValue).ToArray();
+        if (next.Length == 0)
+        {
+            return new(RadixCursor.Below(null));
+        }
+
+        next[^1]++;
+        return From(view, next);
+    }
 
     /// <summary>
     /// Inserts a record, and returns the one with the same primary key that it replaces; null if there was none.

@@ -310,7 +310,9 @@ public sealed class CatalogTests
         Assert.Equal(["a", "b", "c"], _state.Now.Services(null, peer: "").Value["web"]);
         Assert.Equal(
             ["a", "b"],
-            _state.Now.FilterServices(peer: "", static it => it.NodeMeta?.ContainsKey("os") == true)["web"]
+            _state.Now.FilterServices(peer: "", nodeMeta: null, static it => it.NodeMeta?.ContainsKey("os") == true)[
+                "web"
+            ]
         );
         Assert.Equal(
             ["m", "n"],
