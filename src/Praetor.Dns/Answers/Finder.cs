@@ -37,6 +37,18 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             _ => ValueTask.FromResult(new Found(ResponseCode.NameError)),
         };
 
+    /// <summary>Executes a prepared query with a limit, and repeats it without the limit if the sample is too small.</summary>
+    public async ValueTask<Found> SampleAsync(
+        Lookup.Query query,
+        QuerySample sample,
+        string client,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = await ExecuteAsync(query.Request with { Limit = sample.Limit }, client, cancellationToken);
+        return sample.IsEnough(found.Instances) ? found : await ExecuteAsync(query.Request, client, cancellationToken);
+    }
+
     private async ValueTask<Found> FindNamedPortAsync(Lookup.Service lookup, CancellationToken cancellationToken)
     {
         var found = await FindInstancesAsync(lookup.Request, cancellationToken);

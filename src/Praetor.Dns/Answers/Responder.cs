@@ -110,8 +110,14 @@ internal sealed class Responder(
         }
 
         // Only prepared queries use the client's address, so other lookups skip formatting it.
-        var source = question.Lookup is Lookup.Query ? ClientAddress.Format(query.ClientSubnet, client) : "";
-        var finding = _finder.FindAsync(question.Lookup, source, cancellationToken);
+        var finding = question.Lookup is Lookup.Query prepared
+            ? _finder.SampleAsync(
+                prepared,
+                QuerySample.For(question.Zone, query.Type, ResponseLimits.For(query, transport, _settings)),
+                ClientAddress.Format(query.ClientSubnet, client),
+                cancellationToken
+            )
+            : _finder.FindAsync(question.Lookup, client: "", cancellationToken);
         if (question.Lookup is Lookup.Reverse && _settings.Recursors.Count > 0)
         {
             return Beginning.Pending(FindOwnerAsync(finding, packet.ToArray(), transport, cancellationToken));

@@ -53,12 +53,14 @@ internal sealed class QueryExecutionHandlers(
             return error;
         }
 
-        var found = lookup.NearestFirst(
-            state,
-            lookup.Execute(state, query, request.Connect, permissions),
-            query,
-            request
-        );
+        var found = lookup.Sorts(state, query, request)
+            ? lookup.NearestFirst(
+                state,
+                lookup.Execute(state, query, request.Connect, permissions, limit: 0),
+                query,
+                request
+            )
+            : lookup.Execute(state, query, request.Connect, permissions, request.Limit);
         var reply = Limited(found, request.Limit) with
         {
             Index = Math.Max(found.Index, meta.Index),
@@ -72,7 +74,7 @@ internal sealed class QueryExecutionHandlers(
             : await failover.RunAsync(reply, query, request, caller.Token, ExecuteForPeer, cancellationToken);
 
         PreparedQueryExecuteResponse ExecuteForPeer(PreparedQuery imported) =>
-            Limited(lookup.Execute(state, imported, request.Connect, permissions), request.Limit) with
+            lookup.Execute(state, imported, request.Connect, permissions, request.Limit) with
             {
                 Index = meta.Index,
             };
@@ -90,8 +92,7 @@ internal sealed class QueryExecutionHandlers(
             ? await ReadAsync<PreparedQueryExecuteResponse>(
                 request,
                 caller,
-                (view, _, _) =>
-                    Limited(lookup.Execute(view, request.Query, request.Connect, permissions), request.Limit),
+                (view, _, _) => lookup.Execute(view, request.Query, request.Connect, permissions, request.Limit),
                 cancellationToken
             )
             : rejection;

@@ -65,15 +65,17 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     /// <param name="query">The query, not a template.</param>
     /// <param name="connect">Whether instances for mesh traffic are wanted, whatever the query says.</param>
     /// <param name="permissions">What may be read.</param>
+    /// <param name="limit">How many instances are wanted; 0 for all.</param>
     public PreparedQueryExecuteResponse Execute(
         StateView view,
         PreparedQuery query,
         bool connect,
-        Authorizer permissions
+        Authorizer permissions,
+        int limit
     ) =>
         query.Service.SamenessGroup.Length > 0
-            ? ExecuteInGroup(view, query, connect, permissions)
-            : ExecuteInCluster(view, query, connect, permissions);
+            ? ExecuteInGroup(view, query, connect, permissions, limit)
+            : ExecuteInCluster(view, query, connect, permissions, limit);
 
     /// <summary>
     /// Returns the result of the first sameness group member that has instances, or else of the last member. A missing
@@ -83,7 +85,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         StateView view,
         PreparedQuery query,
         bool connect,
-        Authorizer permissions
+        Authorizer permissions,
+        int limit
     )
     {
         var found = new PreparedQueryExecuteResponse
@@ -103,7 +106,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
                     Service = query.Service with { Peer = peer },
                 },
                 connect,
-                permissions
+                permissions,
+                limit
             ) with
             {
                 Failovers = failovers,
@@ -117,7 +121,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         StateView view,
         PreparedQuery query,
         bool connect,
-        Authorizer permissions
+        Authorizer permissions,
+        int limit
     )
     {
         var service = query.Service;
@@ -125,16 +130,14 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
             connect || service.Connect
                 ? view.CheckConnectServiceNodes(null, new ServiceKey(service.Service, service.Peer))
                 : view.CheckServiceNodes(null, new ServiceKey(service.Service, service.Peer));
-        var readable = permissions.Readable(instances, CatalogPermissions.CanRead);
+        var readable = permissions.ReadableInstances(instances);
 
         // Skip building the filter for an empty list. A failover runs the query for each peer, and most peers have no
         // instances.
-        CheckServiceNode[] wanted = readable.Count == 0 ? [] : [.. readable.Where(BuildCondition(service))];
-        lock (_randomLock)
-        {
-            random.Shuffle(wanted);
-        }
-
+        CheckServiceNode[] wanted =
+            readable.Count == 0
+                ? []
+                : [.. Shuffle(readable).Where(BuildCondition(service)).Take(limit > 0 ? limit : int.MaxValue)];
         return new PreparedQueryExecuteResponse
         {
             Service = service.Service,
@@ -145,6 +148,32 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
             ResultsFilteredByAcls = readable.Count < instances.Count,
         };
     }
+
+    /// <summary>
+    /// A Fisher-Yates shuffle that takes one step for each item that is read. It records the swaps instead of copying the list.
+    /// </summary>
+    private IEnumerable<CheckServiceNode> Shuffle(IReadOnlyList<CheckServiceNode> instances)
+    {
+        var moved = new Dictionary<int, int>();
+        for (var last = instances.Count - 1; last >= 0; last--)
+        {
+            var place = Draw(last + 1);
+            yield return instances[moved.GetValueOrDefault(place, place)];
+            moved[place] = moved.Remove(last, out var swapped) ? swapped : last;
+        }
+    }
+
+    private int Draw(int count)
+    {
+        lock (_randomLock)
+        {
+            return random.Next(count);
+        }
+    }
+
+    /// <summary>Whether <see cref="NearestFirst"/> may reorder the instances, and therefore needs all of them.</summary>
+    public bool Sorts(StateView view, PreparedQuery query, PreparedQueryExecuteRequest request) =>
+        ResolveSource(view, query, request).Node.Length > 0;
 
     /// <summary>
     /// Sorts the instances by distance from the source node of the request, or else of the query. The node's own

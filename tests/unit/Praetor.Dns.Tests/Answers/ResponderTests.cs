@@ -653,6 +653,25 @@ public sealed class ResponderTests
         );
     }
 
+    [Theory]
+    [InlineData(1, new[] { 6 })]
+    [InlineData(10, new[] { 6, 0 })]
+    public void Prepared_query_asks_for_all_instances_only_if_a_sample_has_too_few_addresses(
+        int instancesPerAddress,
+        int[] limits
+    )
+    {
+        var nodes = Enumerable
+            .Range(0, 100)
+            .Select(i => _catalog.Add($"n{i}", $"10.1.0.{i / instancesPerAddress}", "web", i));
+        _catalog.Queries["many"] = new PreparedQueryExecuteResponse { Service = "web", Nodes = [.. nodes] };
+
+        var response = Ask("many.query.consul", RecordType.A);
+
+        Assert.Equal(Enumerable.Range(0, 3).Select(i => $"many.query.consul. 0 A 10.1.0.{i}"), response.Answers);
+        Assert.Equal(limits, _catalog.Requests.Cast<PreparedQueryExecuteRequest>().Select(static it => it.Limit));
+    }
+
     [Fact]
     public void Prepared_query_without_results_gets_NXDOMAIN()
     {

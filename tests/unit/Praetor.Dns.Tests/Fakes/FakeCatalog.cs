@@ -99,7 +99,10 @@ public sealed class FakeCatalog : IServerLink
                 Service = _instances.Find(it => it.Service!.Address == owned.Address)?.Service!.Service ?? "",
             },
             PreparedQueryExecuteRequest query => Queries.TryGetValue(query.QueryIDOrName, out var found)
-                ? found
+                ? found with
+                {
+                    Nodes = query.Limit > 0 ? found.Nodes?.Take(query.Limit).ToList() : found.Nodes,
+                }
                 : RpcError.QueryNotFound,
             ServiceSpecificRequest service when typeof(TReply) == typeof(string) => VirtualIPs.GetValueOrDefault(
                 service.ServiceName,

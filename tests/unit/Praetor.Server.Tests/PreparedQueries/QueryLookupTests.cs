@@ -1,3 +1,4 @@
+using Praetor.Acl.Authorizer;
 using Praetor.Model.PreparedQueries;
 using Praetor.Server.PreparedQueries;
 using Praetor.Server.Tests.Running;
@@ -29,6 +30,56 @@ public sealed class QueryLookupTests
         );
 
         Assert.Equal(first, sorted.Nodes?[0].Node?.Name);
+    }
+
+    [Fact]
+    public void Limit_takes_a_fair_sample_of_the_matching_instances()
+    {
+        using (var transaction = _store.Begin(1))
+        {
+            foreach (var n in Enumerable.Range(0, 20))
+            {
+                transaction.EnsureRegistration(
+                    new()
+                    {
+                        Node = $"n{n}",
+                        Address = "10.0.0.1",
+                        Service = new()
+                        {
+                            ID = "web",
+                            Service = "web",
+                            Port = n,
+                            Tags = [$"v{n % 2}"],
+                        },
+                    }
+                );
+            }
+
+            transaction.Commit();
+        }
+
+        var samples = Enumerable.Range(0, 1000).Select(_ => Execute(limit: 3)).ToList();
+
+        Assert.All(samples, static it => Assert.Equal(3, it.Distinct().Count()));
+        Assert.All(
+            samples.SelectMany(static it => it).CountBy(static it => it),
+            static it => Assert.InRange(it.Value, 240, 360)
+        );
+        Assert.Equal(Enumerable.Range(0, 10).Select(static n => 2 * n), Execute(limit: 0).Order());
+
+        List<int> Execute(int limit)
+        {
+            var query = new PreparedQuery
+            {
+                Service = new() { Service = "web", Tags = ["v0"] },
+            };
+            return
+            [
+                .. _lookup
+                    .Execute(_store.View(), query, connect: false, Authorizer.ManageAll, limit)
+                    .Nodes!.Select(static it => it.Service!.Port),
+            ];
+        }
     }
 
     /// <summary>Bug: each template of 500 bytes that had been executed kept half a megabyte.</summary>
