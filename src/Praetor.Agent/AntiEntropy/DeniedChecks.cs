@@ -70,5 +70,5 @@ internal static class DeniedChecks
     private static bool OwnsCatalogRecord(string serviceId, LocalView view) =>
         view.Service(serviceId) is not null
         && !NameCase.Same(serviceId, CatalogComparison.ServerServiceId)
-        && view.LiveServices.Count(it => NameCase.Same(it.Service.ID, serviceId)) == 1;
+        && view.ServicesIgnoringCase(serviceId).Count() == 1;
 }

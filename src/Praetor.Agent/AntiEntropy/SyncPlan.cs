@@ -1,5 +1,4 @@
 using Praetor.Agent.Local;
-using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.AntiEntropy;
@@ -80,26 +79,14 @@ internal static class SyncPlan
     )
     {
         var id = entry.Service.ID;
-        var (first, second) = TokensToRemove(
-            id,
-            entry.Token,
-            entry.Source,
-            view.LiveServices.Select(static it => it.Service.ID),
-            tokens
-        );
+        var (first, second) = TokensToRemove(entry.Token, entry.Source, view.ServicesIgnoringCase(id).Any(), tokens);
         return new(Removal(node, first) with { ServiceID = id }, entry, second);
     }
 
     private static SyncStep.RemoveCheck RemoveCheck(LocalView view, LocalNode node, SyncTokens tokens, CheckEntry entry)
     {
         var id = entry.Check.CheckID;
-        var (first, second) = TokensToRemove(
-            id,
-            entry.Token,
-            entry.Source,
-            view.LiveChecks.Select(static it => it.Check.CheckID),
-            tokens
-        );
+        var (first, second) = TokensToRemove(entry.Token, entry.Source, view.ChecksIgnoringCase(id).Any(), tokens);
         return new(Removal(node, first) with { CheckID = id }, entry, second);
     }
 
@@ -185,14 +172,13 @@ internal static class SyncPlan
     /// has one record for both, which may belong to the live entry.
     /// </summary>
     private static (string First, string Second) TokensToRemove(
-        string id,
         string token,
         EntrySource source,
-        IEnumerable<string> liveIds,
+        bool hasLiveSpelling,
         SyncTokens tokens
     )
     {
-        var isShared = tokens.AreEnforced && source == EntrySource.Api && liveIds.Contains(id, NameCase.Comparer);
+        var isShared = tokens.AreEnforced && source == EntrySource.Api && hasLiveSpelling;
         var first =
             token.Length > 0 ? token
             : isShared ? tokens.Default

@@ -10,8 +10,8 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Checks;
 
 /// <summary>
-/// Sets the result of each alias check to the health of the aliased service or node. One loop recomputes all alias
-/// checks when the local health or an aliased remote node changes.
+/// Sets the result of each alias check to the health of the aliased service or node. One loop recomputes the alias
+/// checks that a change of the local health can affect, and all of them when an aliased remote node changes.
 /// </summary>
 /// <param name="local">The agent's services and checks.</param>
 /// <param name="runner">Publishes the results.</param>
@@ -45,45 +45,61 @@ internal sealed class AliasChecks(
     /// <summary>Updates the alias checks until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
-        local.Changed += wake.Raise;
+        var hasAliases = true;
+        local.Changed += OnChanged;
         try
         {
-            var seen = (Local: -1L, Remote: -1L);
+            (ChangeTrail? Local, long Remote) seen = (null, -1L);
             while (true)
             {
+                Volatile.Write(ref hasAliases, true);
                 var view = local.View;
-                var current = (Local: view.HealthVersion, Remote: nodes.Version);
+                var current = (Local: view.HealthChanges, Remote: nodes.Version);
 
                 // During a reload, the view lacks checks that may be critical. The last condition detects a reload that
                 // has just ended. Each change and the end of a pause wake this loop.
-                if (current == seen || local.IsPaused || local.View.HealthVersion != view.HealthVersion)
+                if (current == seen || local.IsPaused || local.View.HealthChanges != view.HealthChanges)
                 {
+                    Volatile.Write(ref hasAliases, view.HasAliasChecks || current != seen);
                     await wake.WaitAsync(TimeSpan.MaxValue, stopping);
                     continue;
                 }
 
+                var changed = current.Remote == seen.Remote ? current.Local.ListSince(seen.Local) : null;
                 seen = current;
-                nodes.Follow(view.AliasChecks.Where(IsRemote).Select(GetTargetNode).ToHashSet(), stopping);
-                await UpdateAsync(view, stopping);
+                nodes.Follow(view.NodeAliasChecks.Where(IsRemote).Select(GetTargetNode).ToHashSet(), stopping);
+                await UpdateAsync(view, changed, stopping);
             }
         }
         finally
         {
-            local.Changed -= wake.Raise;
+            local.Changed -= OnChanged;
             await nodes.StopAsync();
+        }
+
+        // Most agents have no alias checks. The loop wakes once more after the last one is removed, to end its watches.
+        void OnChanged()
+        {
+            if (local.View.HasAliasChecks || Volatile.Read(ref hasAliases))
+            {
+                wake.Raise();
+            }
         }
     }
 
-    private async ValueTask UpdateAsync(LocalView view, CancellationToken stopping)
+    /// <param name="view">The agent's services and checks.</param>
+    /// <param name="changed">The IDs of the services whose health has changed; null for all.</param>
+    /// <param name="stopping">Ends the round.</param>
+    private async ValueTask UpdateAsync(LocalView view, SortedSet<string>? changed, CancellationToken stopping)
     {
-        if (!view.AliasChecks.Any())
+        if (!view.HasAliasChecks)
         {
             return;
         }
 
         using var timeout = new ResettableTimeout(TokensWaitMax, time, stopping);
         var nodeFailure = AliasHealth.FindNodeFailure(view, FindInnerResult);
-        foreach (var entry in view.AliasChecks)
+        foreach (var entry in AliasHealth.ListAffected(view, changed))
         {
             var found = IsRemote(entry)
                 ? FindRemoteResult(entry)

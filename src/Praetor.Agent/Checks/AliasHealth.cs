@@ -16,6 +16,23 @@ internal static class AliasHealth
     // Names beyond this length are omitted from the output, which lists every check in the chain of aliases.
     private const int PrefixLengthMax = 1024;
 
+    /// <summary>Returns the alias checks whose result can differ after a change of the health of some services.</summary>
+    /// <param name="view">The agent's services and checks.</param>
+    /// <param name="changed">The IDs of those services, with the empty ID for the node; null for all.</param>
+    public static IEnumerable<CheckEntry> ListAffected(LocalView view, IReadOnlyCollection<string>? changed)
+    {
+        // A service with an alias check has the health of the aliased service too.
+        List<string> reached = [.. changed ?? [""]];
+        var seen = new HashSet<string>(reached, StringComparer.Ordinal);
+        for (var at = 0; at < reached.Count && !seen.Contains(""); at++)
+        {
+            reached.AddRange(view.GetAliasesOf(reached[at]).Select(static it => it.Check.ServiceID).Where(seen.Add));
+        }
+
+        // The health of the node is a part of every result.
+        return seen.Contains("") ? view.AliasChecks : reached.SelectMany(view.GetChecks).Where(static it => it.IsAlias);
+    }
+
     /// <summary>
     /// The worst result among this node's node-level checks; null if all pass. It applies to every alias of this node.
     /// It is computed only once, because each alias check without a service is itself a node-level check.

@@ -28,7 +28,7 @@ internal sealed partial class SidecarLeaves(
     public async Task RunAsync(CancellationToken stopping)
     {
         var wake = new WakeSignal(time);
-        var watches = new QueryWatches<(string Service, string Token), IssuedCert>(
+        var watches = new QueryWatches<Sidecar, IssuedCert>(
             FetchAsync,
             wake.Raise,
             (sidecar, error) => LogFailed(logger, sidecar.Service, error.Text),
@@ -43,38 +43,38 @@ internal sealed partial class SidecarLeaves(
             time,
             jitter
         );
-        local.Changed += wake.Raise;
+        var leafUsers = new WatchUsers<Sidecar, IssuedCert>(watches);
+        var rootUsers = new WatchUsers<string, IndexedCARoots>(roots);
+        var onChanged = local.WakeForProxies(wake);
+        local.Changed += onChanged;
         try
         {
-            for (var seen = -1L; ; await wake.WaitAsync(TimeSpan.MaxValue, stopping))
+            for (ChangeTrail? seen = null; ; await wake.WaitAsync(TimeSpan.MaxValue, stopping))
             {
-                if (local.View is var view && view.ProxyVersion != seen)
-                {
-                    seen = view.ProxyVersion;
-                    var sidecars = ListSidecars(view);
-                    watches.Follow(sidecars, stopping);
-                    roots.Follow(sidecars.Select(static it => it.Token).ToHashSet(StringComparer.Ordinal), stopping);
-                }
+                var view = local.View;
+                var ids =
+                    view.ProxyChanges.ListSince(seen)
+                    ?? new([.. view.ProxyIds, .. leafUsers.Ids], StringComparer.Ordinal);
+                seen = view.ProxyChanges;
+                leafUsers.Update(ids, id => FindSidecar(view, id), stopping);
+                rootUsers.Update(ids, id => leafUsers.FindKey(id)?.Token, stopping);
             }
         }
         finally
         {
-            local.Changed -= wake.Raise;
+            local.Changed -= onChanged;
             await watches.StopAsync();
             await roots.StopAsync();
         }
     }
 
-    private HashSet<(string Service, string Token)> ListSidecars(LocalView view) =>
-        [
-            .. view
-                .ProxyIds.Select(id => view.Services[id])
-                .Select(entry => (Service: entry.RegisteredProxy?.DestinationServiceName ?? "", Token: tokenOf(entry)))
-                .Where(static sidecar => sidecar.Service.Length > 0),
-        ];
+    private Sidecar? FindSidecar(LocalView view, string id) =>
+        view.Service(id) is { RegisteredProxy.DestinationServiceName: { Length: > 0 } service } entry
+            ? new(service, tokenOf(entry))
+            : null;
 
     private async ValueTask<RpcResult<WatchResult<IssuedCert>>> FetchAsync(
-        (string Service, string Token) sidecar,
+        Sidecar sidecar,
         ulong index,
         CancellationToken cancellationToken
     )
@@ -116,4 +116,6 @@ internal sealed partial class SidecarLeaves(
         "could not get the leaf certificate of a sidecar, will retry: service={Service} error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string service, string error);
+
+    private sealed record Sidecar(string Service, string Token);
 }

@@ -94,6 +94,22 @@ public sealed class LocalState
         return _view;
     }
 
+    /// <summary>
+    /// Returns a handler for <see cref="Changed"/> that wakes a loop only if the proxies have changed. Waking a loop costs a
+    /// thread switch, and most changes are check results.
+    /// </summary>
+    internal Action WakeForProxies(WakeSignal wake)
+    {
+        ChangeTrail? woken = null;
+        return () =>
+        {
+            if (_view.ProxyChanges is var changes && Interlocked.Exchange(ref woken, changes) != changes)
+            {
+                wake.Raise();
+            }
+        };
+    }
+
     /// <summary>Stops writes to the catalog until the result is disposed.</summary>
     public IDisposable Pause()
     {

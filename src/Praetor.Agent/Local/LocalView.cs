@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Praetor.Agent.Proxies;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.Local;
@@ -27,8 +28,11 @@ public sealed record LocalView
 
     // The check IDs of each service, with the node's checks under the empty ID. An agent may have ten thousand services
     // or checks, and each anti-entropy step needs the checks of one service.
-    private ImmutableSortedDictionary<string, ImmutableSortedSet<string>> CheckIds { get; init; } =
-        ImmutableSortedDictionary.Create<string, ImmutableSortedSet<string>>(StringComparer.Ordinal);
+    private IdIndex CheckIds { get; init; } = IdIndex.Empty;
+
+    // The IDs that have capital letters, by their lower case. The catalog treats all spellings of an ID as one.
+    private IdIndex ServiceSpellings { get; init; } = IdIndex.Empty;
+    private IdIndex CheckSpellings { get; init; } = IdIndex.Empty;
 
     /// <summary>The IDs of the services that have to be written to the catalog or removed from it.</summary>
     public ImmutableSortedSet<string> UnsyncedServices { get; private init; } = NoIds;
@@ -46,8 +50,13 @@ public sealed record LocalView
             )
         );
 
-    // The IDs of the alias checks, which are computed again after every change.
+    // The IDs of the alias checks: all of them, those that name a node, and by the ID of the aliased service.
     private ImmutableSortedSet<string> AliasIds { get; init; } = NoIds;
+    private ImmutableSortedSet<string> NodeAliasIds { get; init; } = NoIds;
+    private IdIndex AliasesByTarget { get; init; } = IdIndex.Empty;
+
+    // The members of ProxyIds whose config entries are not known yet.
+    private ImmutableSortedSet<string> AwaitingIds { get; init; } = NoIds;
 
     /// <summary>The IDs of the proxies and gateways to which central config entries may apply.</summary>
     public ImmutableSortedSet<string> ProxyIds { get; private init; } = NoIds;
@@ -60,26 +69,29 @@ public sealed record LocalView
         ImmutableSortedDictionary.Create<string, ExposedCheck>(StringComparer.Ordinal);
 
     /// <summary>Whether the config entries for a proxy are not known yet.</summary>
-    public bool AwaitsCentralConfig => ProxyIds.Any(id => Services[id].AwaitsCentralConfig);
+    public bool AwaitsCentralConfig => !AwaitingIds.IsEmpty;
 
     /// <summary>Counts the registrations and removals of the services in <c>ProxyIds</c>.</summary>
-    public long ProxyVersion { get; private init; }
+    public long ProxyVersion => ProxyChanges.Count;
+
+    /// <summary>The changes that <see cref="ProxyVersion"/> counts.</summary>
+    internal ChangeTrail ProxyChanges { get; private init; } = ChangeTrail.Empty;
 
     /// <summary>Whether the catalog has the node's addresses and metadata as they are here.</summary>
     public bool IsNodeInSync { get; init; }
 
     /// <summary>
-    /// Counts the changes that can affect alias checks: added and removed services, check statuses, and the outputs of
+    /// The changes that can affect alias checks: added and removed services, check statuses, and the outputs of
     /// failing checks. It ignores the most common change, the output of a passing check.
     /// </summary>
-    public long HealthVersion { get; private init; }
+    internal ChangeTrail HealthChanges { get; private init; } = ChangeTrail.Empty;
 
     /// <summary>Makes alias checks and proxies query the servers again after an agent token has changed.</summary>
     internal LocalView WithOtherTokens() =>
         this with
         {
-            HealthVersion = HealthVersion + 1,
-            ProxyVersion = ProxyVersion + 1,
+            HealthChanges = HealthChanges.AddForAll(),
+            ProxyChanges = ProxyChanges.AddForAll(),
         };
 
     /// <summary>Counts changes of any kind, from 0.</summary>
@@ -94,6 +106,23 @@ public sealed record LocalView
     /// <summary>The alias checks, by ID.</summary>
     public IEnumerable<CheckEntry> AliasChecks => AliasIds.Select(id => Checks[id]);
 
+    internal bool HasAliasChecks => !AliasIds.IsEmpty;
+
+    /// <summary>The alias checks that name a node, which may be this one.</summary>
+    internal IEnumerable<CheckEntry> NodeAliasChecks => NodeAliasIds.Select(id => Checks[id]);
+
+    /// <summary>The alias checks that name a service ID on any node, or no service for the empty ID.</summary>
+    internal IEnumerable<CheckEntry> GetAliasesOf(string serviceId) =>
+        AliasesByTarget.Find(serviceId).Select(id => Checks[id]);
+
+    /// <summary>The services that are not deleted and have any spelling of the ID.</summary>
+    internal IEnumerable<ServiceEntry> ServicesIgnoringCase(string id) =>
+        ListSpellings(ServiceSpellings, id).Select(Service).OfType<ServiceEntry>();
+
+    /// <summary>The checks that are not deleted and have any spelling of the ID.</summary>
+    internal IEnumerable<CheckEntry> ChecksIgnoringCase(string id) =>
+        ListSpellings(CheckSpellings, id).Select(Check).OfType<CheckEntry>();
+
     /// <summary>A service; null if it does not exist or is deleted.</summary>
     public ServiceEntry? Service(string id) =>
         Services.TryGetValue(id, out var entry) && !entry.IsDeleted ? entry : null;
@@ -103,9 +132,7 @@ public sealed record LocalView
 
     /// <summary>The checks of a service, by ID; of the node for the empty ID.</summary>
     public IEnumerable<CheckEntry> GetChecks(string serviceId) =>
-        CheckIds.TryGetValue(serviceId, out var ids)
-            ? ids.Select(id => Checks[id]).Where(static entry => !entry.IsDeleted)
-            : [];
+        CheckIds.Find(serviceId).Select(Check).OfType<CheckEntry>();
 
     /// <summary>The checks that determine a service's health: its own checks and the node's checks.</summary>
     public IEnumerable<CheckEntry> ChecksFor(string serviceId) => GetChecks(serviceId).Concat(GetChecks(""));
@@ -117,8 +144,14 @@ public sealed record LocalView
         var isKnown = Services.TryGetValue(id, out var present) && present.IsDeleted == entry.IsDeleted;
         return this with
         {
-            HealthVersion = HealthVersion + (isKnown ? 0 : 1),
-            ProxyVersion = ProxyVersion + (IsSameProxy(present, entry) ? 0 : 1),
+            HealthChanges = isKnown ? HealthChanges : HealthChanges.Add(id),
+            ProxyChanges = IsSameProxy(present, entry) ? ProxyChanges : ProxyChanges.Add(id),
+            ServiceSpellings = present is null ? ServiceSpellings.Move(id, null, FindLowerCase(id)) : ServiceSpellings,
+            AwaitingIds = Marked(
+                AwaitingIds,
+                id,
+                entry is { IsDeleted: false, RegisteredProxy: not null, AwaitsCentralConfig: true }
+            ),
             ProxyIds = Marked(ProxyIds, id, !entry.IsDeleted && entry.RegisteredProxy is not null),
             ExposingIds = Marked(
                 ExposingIds,
@@ -134,15 +167,19 @@ public sealed record LocalView
     public LocalView With(CheckEntry entry)
     {
         var id = entry.Check.CheckID;
-        var isIndexed = Checks.TryGetValue(id, out var present) && present.Check.ServiceID == entry.Check.ServiceID;
+        var present = Checks.GetValueOrDefault(id);
+        var target = FindAliased(entry);
         return this with
         {
-            HealthVersion = HealthVersion + (present is not null && IsSameHealth(present, entry) ? 0 : 1),
+            HealthChanges = RecordHealthChange(present, entry),
             Checks = Checks.SetItem(id, entry),
             UnsyncedChecks = Marked(UnsyncedChecks, id, !entry.IsInSync),
             DeferredOutputs = Deferred(present, entry),
-            AliasIds = Marked(AliasIds, id, !entry.IsDeleted && entry.IsAlias),
-            CheckIds = isIndexed ? CheckIds : Indexed(present is null ? CheckIds : Unindexed(present), entry),
+            AliasIds = Marked(AliasIds, id, target is not null),
+            NodeAliasIds = Marked(NodeAliasIds, id, target is not null && entry.Type is { AliasNode: not "" }),
+            AliasesByTarget = AliasesByTarget.Move(id, FindAliased(present), target),
+            CheckIds = CheckIds.Move(id, present?.Check.ServiceID, entry.Check.ServiceID),
+            CheckSpellings = present is null ? CheckSpellings.Move(id, null, FindLowerCase(id)) : CheckSpellings,
         };
     }
 
@@ -178,10 +215,13 @@ public sealed record LocalView
             return this;
         }
 
-        var view = this with { Services = Services.Remove(id), UnsyncedServices = UnsyncedServices.Remove(id) };
-        return CheckIds.TryGetValue(id, out var checkIds)
-            ? checkIds.Aggregate(view, (rest, checkId) => rest.RemoveDeleted(Checks[checkId]))
-            : view;
+        var view = this with
+        {
+            Services = Services.Remove(id),
+            UnsyncedServices = UnsyncedServices.Remove(id),
+            ServiceSpellings = ServiceSpellings.Move(id, FindLowerCase(id), null),
+        };
+        return CheckIds.Find(id).Aggregate(view, (rest, checkId) => rest.RemoveDeleted(Checks[checkId]));
     }
 
     /// <summary>
@@ -194,8 +234,8 @@ public sealed record LocalView
                 Checks = Checks.Remove(deleted.Check.CheckID),
                 UnsyncedChecks = UnsyncedChecks.Remove(deleted.Check.CheckID),
                 DeferredOutputs = Deferred(entry, after: null),
-                AliasIds = AliasIds.Remove(deleted.Check.CheckID),
-                CheckIds = Unindexed(entry),
+                CheckIds = CheckIds.Move(entry.Check.CheckID, entry.Check.ServiceID, null),
+                CheckSpellings = CheckSpellings.Move(entry.Check.CheckID, FindLowerCase(entry.Check.CheckID), null),
             }
             : this;
 
@@ -346,18 +386,28 @@ public sealed record LocalView
     private static ImmutableSortedSet<string> Marked(ImmutableSortedSet<string> ids, string id, bool isMember) =>
         isMember ? ids.Add(id) : ids.Remove(id);
 
-    private static ImmutableSortedDictionary<string, ImmutableSortedSet<string>> Indexed(
-        ImmutableSortedDictionary<string, ImmutableSortedSet<string>> checkIds,
-        CheckEntry entry
-    ) =>
-        checkIds.SetItem(
-            entry.Check.ServiceID,
-            checkIds.GetValueOrDefault(entry.Check.ServiceID, NoIds).Add(entry.Check.CheckID)
-        );
-
-    private ImmutableSortedDictionary<string, ImmutableSortedSet<string>> Unindexed(CheckEntry entry)
+    private ChangeTrail RecordHealthChange(CheckEntry? before, CheckEntry after)
     {
-        var rest = CheckIds[entry.Check.ServiceID].Remove(entry.Check.CheckID);
-        return rest.IsEmpty ? CheckIds.Remove(entry.Check.ServiceID) : CheckIds.SetItem(entry.Check.ServiceID, rest);
+        if (before is not null && IsSameHealth(before, after))
+        {
+            return HealthChanges;
+        }
+
+        var changes = HealthChanges.Add(after.Check.ServiceID);
+        return before is not null && before.Check.ServiceID != after.Check.ServiceID
+            ? changes.Add(before.Check.ServiceID)
+            : changes;
+    }
+
+    private static string? FindAliased(CheckEntry? entry) =>
+        entry is { IsDeleted: false, IsAlias: true } ? entry.Type?.AliasService : null;
+
+    /// <summary>Returns null if the ID is in lower case already, which spares the index nearly all IDs.</summary>
+    private static string? FindLowerCase(string id) => NameCase.Lower(id) is var lower && lower != id ? lower : null;
+
+    private static IEnumerable<string> ListSpellings(IdIndex spellings, string id)
+    {
+        var lower = NameCase.Lower(id);
+        return spellings.Find(lower).Append(lower);
     }
 }

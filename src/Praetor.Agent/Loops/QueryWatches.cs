@@ -24,35 +24,54 @@ internal sealed class QueryWatches<TKey, TResponse>(
     where TResponse : class
 {
     private readonly Dictionary<TKey, RunningWatch> _watches = [];
-    private readonly List<RunningWatch> _ending = [];
+    private readonly Queue<RunningWatch> _ending = [];
     private long _version;
     private volatile ExceptionDispatchInfo? _failure;
 
     /// <summary>Counts the responses and errors of all watches.</summary>
     public long Version => Interlocked.Read(ref _version);
 
+    /// <summary>Called with the key of each response and each error, before <c>changed</c>. Must not block.</summary>
+    public Action<TKey>? Responded { get; init; }
+
     /// <summary>Starts and stops watches so that exactly these keys are watched.</summary>
     /// <exception cref="Exception">A watch has thrown an unexpected exception.</exception>
     public void Follow(IReadOnlySet<TKey> things, CancellationToken stopping)
     {
-        _failure?.Throw();
-        foreach (var (thing, watch) in _watches.Where(it => !things.Contains(it.Key)).ToList())
+        ThrowIfFailed();
+        _watches.Keys.Where(thing => !things.Contains(thing)).ToList().ForEach(End);
+        foreach (var thing in things)
+        {
+            Start(thing, stopping);
+        }
+    }
+
+    /// <summary>Call this in each round, unless the round calls <see cref="Follow"/>.</summary>
+    /// <exception cref="Exception">A watch has thrown an unexpected exception.</exception>
+    public void ThrowIfFailed() => _failure?.Throw();
+
+    /// <summary>Watches a key, unless it is watched already.</summary>
+    public void Start(TKey thing, CancellationToken stopping)
+    {
+        if (!_watches.ContainsKey(thing))
+        {
+            var watch = new QueryWatch<TKey, TResponse>(thing, query, () => OnResult(thing), failed, time, jitter);
+            _watches.Add(thing, new RunningWatch(watch, ObserveAsync(watch, stopping)));
+        }
+    }
+
+    /// <summary>Stops watching a key, and releases the watches that have finished since they were stopped.</summary>
+    public void End(TKey thing)
+    {
+        while (_ending.TryPeek(out var oldest) && oldest.Ended.IsCompleted)
+        {
+            _ending.Dequeue().Watch.Dispose();
+        }
+
+        if (_watches.Remove(thing, out var watch))
         {
             watch.Watch.End();
-            _watches.Remove(thing);
-            _ending.Add(watch);
-        }
-
-        foreach (var ended in _ending.FindAll(static watch => watch.Ended.IsCompleted))
-        {
-            _ending.Remove(ended);
-            ended.Watch.Dispose();
-        }
-
-        foreach (var thing in things.Where(thing => !_watches.ContainsKey(thing)))
-        {
-            var watch = new QueryWatch<TKey, TResponse>(thing, query, OnChanged, failed, time, jitter);
-            _watches.Add(thing, new RunningWatch(watch, ObserveAsync(watch, stopping)));
+            _ending.Enqueue(watch);
         }
     }
 
@@ -93,6 +112,12 @@ internal sealed class QueryWatches<TKey, TResponse>(
             _failure = ExceptionDispatchInfo.Capture(unexpected);
             OnChanged();
         }
+    }
+
+    private void OnResult(TKey thing)
+    {
+        Responded?.Invoke(thing);
+        OnChanged();
     }
 
     private void OnChanged()

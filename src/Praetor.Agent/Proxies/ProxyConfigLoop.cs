@@ -37,9 +37,12 @@ internal sealed partial class ProxyConfigLoop(
 
     private readonly WakeSignal _wake = new(time);
 
-    // Remembers the inputs of each merge, to avoid repeating it. A merge may create thousands of upstreams, and a
-    // change of one proxy makes the loop visit all proxies.
+    // Remembers the inputs of each merge, to avoid repeating it. A merge may create thousands of upstreams.
     private readonly ConditionalWeakTable<ConnectProxyConfig, MergeSources> _merged = [];
+
+    // The queries that have had a response or an error since the last round.
+    private readonly Lock _respondedLock = new();
+    private HashSet<ProxyQuery> _responded = [];
 
     /// <summary>Null if the agent has no data directory.</summary>
     public SavedCentralConfigs? Saved { get; init; }
@@ -53,47 +56,37 @@ internal sealed partial class ProxyConfigLoop(
             LogFailed,
             time,
             jitter
-        );
-        local.Changed += _wake.Raise;
+        )
+        {
+            Responded = AddResponded,
+        };
+        var proxies = new WatchUsers<ProxyQuery, ServiceConfigResponse>(responses);
+        var onChanged = local.WakeForProxies(_wake);
+        local.Changed += onChanged;
         try
         {
-            var seen = (Proxies: -1L, Responses: -1L);
-            while (true)
+            for (ChangeTrail? seen = null; ; await _wake.WaitAsync(TimeSpan.MaxValue, stopping))
             {
                 var view = local.View;
-                var current = (view.ProxyVersion, responses.Version);
-                if (current == seen)
-                {
-                    await _wake.WaitAsync(TimeSpan.MaxValue, stopping);
-                    continue;
-                }
-
-                seen = current;
-                var queries = view.ProxyIds.ToDictionary(
-                    id => id,
-                    id => BuildQuery(view.Services[id]),
-                    StringComparer.Ordinal
+                var ids =
+                    view.ProxyChanges.ListSince(seen)
+                    ?? new([.. view.ProxyIds, .. proxies.Ids, .. Saved?.Ids ?? []], StringComparer.Ordinal);
+                seen = view.ProxyChanges;
+                proxies.Update(
+                    ids,
+                    id => view.Service(id) is { RegisteredProxy: not null } entry ? BuildQuery(entry) : null,
+                    stopping
                 );
-                responses.Follow(queries.Values.ToHashSet(), stopping);
-                Saved?.DeleteUnused(view);
-                foreach (var (id, query) in queries)
+                ids.UnionWith(TakeResponded().SelectMany(proxies.ListUsers));
+                foreach (var id in ids)
                 {
-                    var response = responses.Find(query);
-                    if (response is not null)
-                    {
-                        Saved?.Save(id, response);
-                    }
-
-                    if ((response ?? WithoutResponse(responses.FindError(query))) is { } central)
-                    {
-                        local.Change(now => Merge(now, id, query, central));
-                    }
+                    UpdateProxy(id, proxies.FindKey(id), responses);
                 }
             }
         }
         finally
         {
-            local.Changed -= _wake.Raise;
+            local.Changed -= onChanged;
             await responses.StopAsync();
         }
     }
@@ -111,6 +104,47 @@ internal sealed partial class ProxyConfigLoop(
         while (view.AwaitsCentralConfig && max - time.GetElapsedTime(began) is var left && left > TimeSpan.Zero)
         {
             view = await local.WaitForChangeAsync(view.Version, left, time, cancellationToken);
+        }
+    }
+
+    private void AddResponded(ProxyQuery query)
+    {
+        lock (_respondedLock)
+        {
+            _responded.Add(query);
+        }
+    }
+
+    private HashSet<ProxyQuery> TakeResponded()
+    {
+        lock (_respondedLock)
+        {
+            var taken = _responded;
+            _responded = [];
+            return taken;
+        }
+    }
+
+    /// <param name="id">The proxy's service ID.</param>
+    /// <param name="query">Null if the proxy is no longer registered.</param>
+    /// <param name="responses">The watches of all queries.</param>
+    private void UpdateProxy(string id, ProxyQuery? query, QueryWatches<ProxyQuery, ServiceConfigResponse> responses)
+    {
+        if (query is null)
+        {
+            Saved?.Delete(id);
+            return;
+        }
+
+        var response = responses.Find(query);
+        if (response is not null)
+        {
+            Saved?.Save(id, response);
+        }
+
+        if ((response ?? WithoutResponse(responses.FindError(query))) is { } central)
+        {
+            local.Change(now => Merge(now, id, query, central));
         }
     }
 

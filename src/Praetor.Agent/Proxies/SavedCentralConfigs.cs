@@ -16,6 +16,9 @@ internal sealed partial class SavedCentralConfigs(DefinitionFiles files, ILogger
 {
     private readonly SortedList<string, ServiceConfigResponse> _saved = new(StringComparer.Ordinal);
 
+    /// <summary>The IDs of the proxies that have saved settings.</summary>
+    public IEnumerable<string> Ids => _saved.Keys;
+
     /// <summary>
     /// Merges the saved settings into the proxies. The proxies still await the servers' response, so that old settings
     /// reach neither the catalog nor xDS.
@@ -56,11 +59,11 @@ internal sealed partial class SavedCentralConfigs(DefinitionFiles files, ILogger
         ReferenceEquals(before, now)
         || before.SameContent(now with { Index = before.Index, LastContact = before.LastContact });
 
-    /// <summary>Deletes the settings of the proxies that are no longer registered.</summary>
-    public void DeleteUnused(LocalView view) =>
+    /// <summary>Deletes the settings of a proxy that is no longer registered.</summary>
+    public void Delete(string id) =>
         Attempt(() =>
         {
-            foreach (var id in _saved.Keys.Where(id => view.Service(id)?.RegisteredProxy is null).ToList())
+            if (_saved.ContainsKey(id))
             {
                 files.DeleteCentralConfig(id);
                 _saved.Remove(id);

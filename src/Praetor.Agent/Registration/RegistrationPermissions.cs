@@ -160,7 +160,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
         var denial = NameCase.Same(id, CatalogComparison.ServerServiceId)
             ? permissions.RequireServiceWrite(CatalogComparison.ServerServiceId)
             : null;
-        foreach (var replaced in view.LiveServices.Where(it => NameCase.Same(it.Service.ID, id)))
+        foreach (var replaced in view.ServicesIgnoringCase(id))
         {
             denial ??= permissions.RequireServiceWrite(replaced.Service.Service);
         }
@@ -174,7 +174,7 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             NameCase.Same(id, CatalogComparison.SerfHealth) || NameCase.Same(id, Maintenance.NodeCheckId)
                 ? permissions.RequireNodeWrite(node)
                 : null;
-        foreach (var replaced in view.LiveChecks.Where(it => NameCase.Same(it.Check.CheckID, id)))
+        foreach (var replaced in view.ChecksIgnoringCase(id))
         {
             denial ??= permissions.RequireWrite(replaced.Check);
         }

@@ -17,13 +17,21 @@ internal static class Sidecars
     /// <summary>The ID of a service's sidecar.</summary>
     public static string GetId(string serviceId) => serviceId + IdSuffix;
 
-    /// <summary>The port of the existing sidecar, otherwise the first free one; null if the range is used up.</summary>
+    /// <summary>
+    /// The port of the existing sidecar, otherwise the first free one. It is 0 if the definition has a port, and null if the range
+    /// is used up.
+    /// </summary>
     public static int? ChoosePort(ServiceDefinition owner, LocalView view, RegistrationSettings settings)
     {
         var id = GetId(owner.ID.Length > 0 ? owner.ID : owner.Name);
         if (view.Service(id) is { Service.EffectivePort: > 0 } present)
         {
             return present.Service.EffectivePort;
+        }
+
+        if (owner.Connect?.SidecarService is { } sidecar && ServiceDefinitions.GetPort(sidecar) > 0)
+        {
+            return 0;
         }
 
         var taken = view
@@ -38,7 +46,7 @@ internal static class Sidecars
             }
         }
 
-        return owner.Connect?.SidecarService is { } sidecar && ServiceDefinitions.GetPort(sidecar) > 0 ? 0 : null;
+        return null;
     }
 
     /// <summary>The complete definition of the sidecar, with defaults from its service.</summary>

@@ -157,6 +157,46 @@ public sealed class AliasChecksTests
         );
     }
 
+    [Fact]
+    public void Only_the_affected_aliases_can_change_their_result()
+    {
+        var random = new Random(1);
+        var (view, partial) = (LocalView.Empty, 0);
+        for (var step = 0; step < 6000; step++)
+        {
+            var before = step % 100 == 0 ? LocalView.Empty : view;
+            view = ChangeAtRandom(ChangeAtRandom(before, random), random);
+            var affected = AliasHealth.ListAffected(view, view.HealthChanges.ListSince(before.HealthChanges));
+            foreach (var entry in view.AliasChecks.Except(affected))
+            {
+                var id = entry.Check.CheckID;
+                Assert.Same(before.Check(id)?.Type, entry.Type);
+                Assert.Equal(ComputeResult(before, id, entry.Type!), ComputeResult(view, id, entry.Type!));
+                partial++;
+            }
+        }
+
+        Assert.InRange(partial, 1000, int.MaxValue);
+    }
+
+    private static LocalView ChangeAtRandom(LocalView view, Random random)
+    {
+        var (service, other) = (PickService(), PickService());
+        var (id, status) = ($"c{random.Next(12)}", random.Next(3) == 0 ? HealthStatus.Critical : HealthStatus.Passing);
+        return random.Next(8) switch
+        {
+            < 2 when service.Length > 0 => view.With(
+                new ServiceEntry { Service = AntiEntropySimulation.Service(service) }
+            ),
+            2 => view.WithoutService(service),
+            3 => view.WithoutCheck(id),
+            < 6 => With(view.WithoutCheck(id), id, service, status),
+            _ => WithAlias(view.WithoutCheck(id), id, service, other),
+        };
+
+        string PickService() => random.Next(40) == 0 ? "" : $"s{random.Next(8)}";
+    }
+
     private static ProbeResult ComputeResult(LocalView view, string id, CheckType type) =>
         AliasHealth
             .ComputeResult(view, id, type, AliasHealth.FindNodeFailure(view, static _ => null), static _ => null)
