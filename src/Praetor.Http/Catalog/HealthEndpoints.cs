@@ -56,7 +56,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                     PeerName = exchange.Query.Get("peer"),
                     Node = exchange.PathRestText(),
                 },
-                static (it, reply) => it.RespondWithJsonListAsync(reply.HealthChecks, Checks.Write)
+                static (it, reply) => Checks.RespondAsync(it, reply.HealthChecks)
             );
 
     private ValueTask ServiceChecksAsync(ApiExchange exchange) =>
@@ -74,7 +74,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                     NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                     Source = Reads.Near(exchange.Query, agent),
                 },
-                static (it, reply) => it.RespondWithJsonListAsync(reply.HealthChecks, Checks.Write)
+                static (it, reply) => Checks.RespondAsync(it, reply.HealthChecks)
             );
 
     private ValueTask StateAsync(ApiExchange exchange) =>
@@ -92,7 +92,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                     NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                     Source = Reads.Near(exchange.Query, agent),
                 },
-                static (it, reply) => it.RespondWithJsonListAsync(reply.HealthChecks, Checks.Write)
+                static (it, reply) => Checks.RespondAsync(it, reply.HealthChecks)
             );
 
     private ValueTask ServiceAsync(ApiExchange exchange, bool connect, bool ingress)
@@ -148,11 +148,16 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     ) =>
         instances is InstanceList { Count: <= SharedInstancesMax } list
         && !exchange.IsIndented
-        && Responses.GetOrAdd(list, Encode, static it => it.Json.Length) is var shared
+        && FindShared(list) is { } shared
         && shared != SharedResponse.TooLarge
         && exchange.TryHoldResponse(shared.Json.Length)
             ? exchange.RespondWithSharedAsync(shared)
-            : exchange.RespondWithJsonListAsync(instances, Instances.Write);
+            : Instances.RespondAsync(exchange, instances);
+
+    /// <summary>Returns null for the first response from a list, which is often also the last.</summary>
+    private static SharedResponse? FindShared(InstanceList list) =>
+        Responses.Find(list)
+        ?? (Sightings.IsRepeated(list) ? Responses.GetOrAdd(list, Encode, static it => it.Json.Length) : null);
 
     private static SharedResponse Encode(InstanceList instances)
     {

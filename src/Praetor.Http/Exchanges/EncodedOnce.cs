@@ -20,6 +20,18 @@ internal sealed class EncodedOnce<T>(Func<T, T> normalize, long? bytesMax = null
 
     private readonly KeptEncodings<T, byte[]> _encoded = bytesMax is { } max ? new(max) : new();
 
+    /// <summary>Responds with a list, and caches its records if some of them have been in a response before.</summary>
+    public ValueTask RespondAsync(ApiExchange exchange, IReadOnlyList<T>? records) =>
+        // Use | so that all three are remembered. The samples are distinct unless the list is very short.
+        records is [var first, ..]
+        && (
+            IsKnown(first)
+            | (records.Count > 2 && IsKnown(records[records.Count / 2]))
+            | (records.Count > 1 && IsKnown(records[^1]))
+        )
+            ? exchange.RespondWithJsonListAsync(records, Write)
+            : exchange.RespondWithJsonListAsync(records, (json, record) => normalize(record).WriteJson(json));
+
     /// <summary>Writes the record, indented if the writer is.</summary>
     public void Write(Utf8JsonWriter json, T record)
     {
@@ -39,4 +51,6 @@ internal sealed class EncodedOnce<T>(Func<T, T> normalize, long? bytesMax = null
             _encoded.Add(record, encoded, encoded.Length);
         }
     }
+
+    private bool IsKnown(T record) => _encoded.Find(record) is not null || Sightings.IsRepeated(record);
 }

@@ -11,12 +11,15 @@ internal sealed class GzipEncoder : IDisposable
     // 64 MiB in all.
     private const int ConcurrentMax = 256;
 
+    // zlib-ng's level 1 uses fixed codes, and its output for lists of records is twice as long.
+    private static readonly ZLibCompressionOptions Fast = new() { CompressionLevel = 2 };
+
     private static int Concurrent;
 
     private readonly ResponseBuffer _output = new();
     private readonly GZipStream _gzip;
 
-    private GzipEncoder() => _gzip = new GZipStream(new Output(_output), CompressionLevel.Fastest);
+    private GzipEncoder() => _gzip = new GZipStream(new Output(_output), Fast);
 
     /// <summary>An encoder; null if too many are in use.</summary>
     public static GzipEncoder? TryCreate()

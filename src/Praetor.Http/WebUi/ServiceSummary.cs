@@ -45,7 +45,11 @@ internal sealed class ServiceSummary
         _isNative |= service.Connect.Native;
         _instances.Add((node.Name, service.ID));
         _nodes.Add(node.Name);
-        _tags.UnionWith((service.Tags ?? []).Take(TagsMax - _tags.Count));
+        for (var (at, room) = (0, TagsMax - _tags.Count); at < service.Tags?.Count && at < room; at++)
+        {
+            _tags.Add(service.Tags[at]);
+        }
+
         if (service.Meta?.GetValueOrDefault("external-source") is { Length: > 0 } source)
         {
             _sources.Add(source);
@@ -102,9 +106,9 @@ internal sealed class ServiceSummary
 
     private void AddChecks(IReadOnlyList<HealthCheck>? checks)
     {
-        foreach (var check in checks ?? [])
+        for (var at = 0; at < checks?.Count; at++)
         {
-            _statuses[(check.Node, check.CheckID)] = check.Status;
+            _statuses[(checks[at].Node, checks[at].CheckID)] = checks[at].Status;
         }
     }
 

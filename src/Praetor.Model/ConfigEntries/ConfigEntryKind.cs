@@ -73,13 +73,10 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
     public override bool HasUnknownFields(ConfigEntry entry) =>
         UnknownFields.AreIn(entry.Content.Encoded, EncodedRecord.From(entry.As<T>()).Encoded);
 
-    private static EncodedRecord ExtractUnknownFields(ConfigEntry entry) =>
-        entry.Content.Without(EncodedRecord.From(entry.As<T>()));
-
     public override void WriteJson(Utf8JsonWriter writer, ConfigEntry entry)
     {
         var record = entry.As<T>();
-        var others = ExtractUnknownFields(entry);
+        var others = entry.Content.FindUnknownFields<T>();
         if (others == EncodedRecord.Empty)
         {
             record.WriteJson(writer);

@@ -20,6 +20,9 @@ public sealed class EncodedRecord : IRaftIndexed
     // bytes.
     private object? _decoded;
 
+    // Set once FindUnknownFields has found none, which is true of nearly all records.
+    private bool _isAllKnown;
+
     private EncodedRecord(byte[] encoded) => _encoded = encoded;
 
     /// <summary>A record without fields.</summary>
@@ -65,6 +68,15 @@ public sealed class EncodedRecord : IRaftIndexed
     /// <summary>Encodes a typed record.</summary>
     public static EncodedRecord From<T>(T record)
         where T : IWireRecord<T> => Decode(WireRecords.Encode(record));
+
+    /// <summary>The fields that the record's type does not have. Always pass the same type for one record.</summary>
+    internal EncodedRecord FindUnknownFields<T>()
+        where T : class, IWireRecord<T>
+    {
+        var unknown = _isAllKnown ? Empty : Without(From(As<T>()));
+        _isAllKnown = unknown == Empty;
+        return unknown;
+    }
 
     /// <summary>Decodes the fields as a typed record, ignoring unknown fields. The result is cached.</summary>
     /// <exception cref="WireFormatException">A field has a different type than the record declares.</exception>

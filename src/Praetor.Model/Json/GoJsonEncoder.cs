@@ -18,6 +18,11 @@ internal sealed unsafe class GoJsonEncoder : JavaScriptEncoder
 
     public static readonly GoJsonEncoder Shared = new();
 
+    // The ASCII characters that need no escape.
+    private static readonly SearchValues<char> Plain = SearchValues.Create([
+        .. Enumerable.Range(0x20, 0x60).Select(i => (char)i).Except("\"\\<>&"),
+    ]);
+
     // Every byte above 127 is suspicious: it may begin U+2028 or invalid UTF-8.
     private static readonly SearchValues<byte> Suspicious = SearchValues.Create([
         .. Enumerable.Range(0, 0x20).Select(i => (byte)i),
@@ -36,8 +41,10 @@ internal sealed unsafe class GoJsonEncoder : JavaScriptEncoder
     public override int FindFirstCharacterToEncode(char* text, int textLength)
     {
         var span = new ReadOnlySpan<char>(text, textLength);
-        for (var i = 0; i < span.Length; i++)
+        var i = 0;
+        while (span[i..].IndexOfAnyExcept(Plain) is >= 0 and var suspicious)
         {
+            i += suspicious;
             if (
                 Rune.DecodeFromUtf16(span[i..], out var rune, out var used) != OperationStatus.Done
                 || WillEncode(rune.Value)
@@ -46,7 +53,7 @@ internal sealed unsafe class GoJsonEncoder : JavaScriptEncoder
                 return i;
             }
 
-            i += used - 1;
+            i += used;
         }
 
         return -1;

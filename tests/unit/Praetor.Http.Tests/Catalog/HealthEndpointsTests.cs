@@ -40,9 +40,13 @@ public sealed class HealthEndpointsTests
         var list = new InstanceList([.. Instances.Select(it => it with { Checks = checks })]);
         await using var agent = await ScriptedAgent.StartAsync("", _ => new IndexedCheckServiceNodes { Nodes = list });
 
-        using var response = await agent.Client.GetAsync("/v1/health/service/web");
+        using var first = await agent.Client.GetAsync("/v1/health/service/web");
+        using var second = await agent.Client.GetAsync("/v1/health/service/web");
 
-        Assert.Equal(isChunked, response.EnsureSuccessStatusCode().Headers.TransferEncodingChunked);
+        // Only a list that is read again is encoded whole and kept.
+        Assert.True(first.EnsureSuccessStatusCode().Headers.TransferEncodingChunked);
+        Assert.Equal(isChunked, second.EnsureSuccessStatusCode().Headers.TransferEncodingChunked);
+        Assert.Equal(await first.Content.ReadAsStringAsync(), await second.Content.ReadAsStringAsync());
     }
 
     [Fact]
