@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.IO.Pipelines;
 using System.Threading.Channels;
-using Praetor.Foundation;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 
@@ -51,7 +50,7 @@ public sealed class YamuxSession
     private readonly Channel<YamuxStream> _accepted = Channel.CreateBounded<YamuxStream>(BacklogMax);
 
     // Bounded by UnsentMax and UnsentDataMax, so a writer never waits here.
-    private readonly Pipe _outgoing = new(new PipeOptions(pauseWriterThreshold: 0, useSynchronizationContext: false));
+    private readonly Pipe _outgoing = new(Wakeup.Options);
 
     // Guards the writer of _outgoing, and the three fields below.
     private readonly Lock _sending = new();
@@ -110,7 +109,7 @@ public sealed class YamuxSession
     internal long HeardAt => Volatile.Read(ref _heardAt);
 
     /// <summary>Asks the peer for a frame, which advances <see cref="HeardAt"/>. Does not wait.</summary>
-    internal void Ping(uint value = 0) => Send(new YamuxHeader(FrameType.Ping, FrameFlags.Syn, 0, value), default);
+    internal void Ping(uint value = 0) => Send(new YamuxHeader(FrameType.Ping, FrameFlags.Syn, 0, value));
 
     /// <summary>
     /// Sends and receives frames until the connection closes, the peer violates the protocol, or the token is
@@ -149,7 +148,7 @@ public sealed class YamuxSession
             await accepting.WaitAsync(cancellationToken);
         }
 
-        Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Syn, stream.Id, 0), default);
+        Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Syn, stream.Id, 0));
         return stream;
     }
 
@@ -205,7 +204,7 @@ public sealed class YamuxSession
         {
             if (_accepted.Reader.TryRead(out var stream))
             {
-                Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Ack, stream.Id, 0), default);
+                Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Ack, stream.Id, 0));
                 return stream;
             }
         }
@@ -244,15 +243,32 @@ public sealed class YamuxSession
     }
 
     /// <summary>Queues a frame; does not wait. After the end of the session it does nothing.</summary>
-    /// <param name="header">The frame's header.</param>
-    /// <param name="content">Empty, or data for which <see cref="ReserveAsync"/> has completed.</param>
-    internal void Send(YamuxHeader header, ReadOnlySpan<byte> content)
+    internal void Send(YamuxHeader header) => Append(header, []).Queue();
+
+    /// <summary>
+    /// Sends data for which <see cref="ReserveAsync"/> has completed. An idle process writes it on the calling thread. A busy one
+    /// leaves that to the thread pool, so that one write takes many frames.
+    /// </summary>
+    internal void SendData(uint stream, ReadOnlySpan<byte> content)
+    {
+        var sender = Append(new YamuxHeader(FrameType.Data, FrameFlags.None, stream, (uint)content.Length), content);
+        if (ThreadPool.PendingWorkItemCount == 0)
+        {
+            sender.RunHere();
+        }
+        else
+        {
+            sender.Queue();
+        }
+    }
+
+    private Wakeup Append(YamuxHeader header, ReadOnlySpan<byte> content)
     {
         lock (_sending)
         {
             if (_isEnded)
             {
-                return;
+                return default;
             }
 
             var output = _outgoing.Writer.GetSpan(YamuxHeader.Size + content.Length);
@@ -260,11 +276,7 @@ public sealed class YamuxSession
             content.CopyTo(output[YamuxHeader.Size..]);
             _outgoing.Writer.Advance(YamuxHeader.Size + content.Length);
             _unsent += YamuxHeader.Size;
-            // The pipe has no limit, so the flush completes at once.
-            Invariant.Check(
-                _outgoing.Writer.FlushAsync().AsTask().IsCompleted,
-                "a pipe without a limit takes everything"
-            );
+            return Wakeup.Flush(_outgoing.Writer);
         }
     }
 
@@ -304,16 +316,20 @@ public sealed class YamuxSession
     private async Task ReceiveAsync(CancellationToken stopping)
     {
         var input = PipeReader.Create(_transport, new StreamPipeReaderOptions(leaveOpen: true));
+        Wakeup reader = default;
         while (true)
         {
             // Only the server side stops reading. If both did, they could deadlock.
             while (!_isClient && Volatile.Read(ref _unsent) > UnsentMax)
             {
+                reader.Queue();
+                reader = default;
                 await SentAsync().WaitAsync(stopping);
                 Volatile.Write(ref _heardAt, _time.GetTimestamp());
             }
 
-            var read = await input.ReadAtLeastAsync(YamuxHeader.Size, stopping);
+            var read = await ReadHeaderAsync(input, reader, stopping);
+            reader = default;
             if (read.Buffer.Length < YamuxHeader.Size)
             {
                 return;
@@ -326,7 +342,7 @@ public sealed class YamuxSession
             switch (header.Type)
             {
                 case FrameType.Ping when header.Flags.HasFlag(FrameFlags.Syn):
-                    Send(header with { Flags = FrameFlags.Ack }, default);
+                    Send(header with { Flags = FrameFlags.Ack });
                     break;
                 case FrameType.Ping:
                     break;
@@ -334,8 +350,27 @@ public sealed class YamuxSession
                     Reject();
                     break;
                 default:
-                    await ReceiveAsync(header, input, stopping);
+                    reader = await ReceiveAsync(header, input, stopping);
                     break;
+            }
+        }
+    }
+
+    /// <summary>Waits for the next frame, and meanwhile lends the thread to the reader of the last frame.</summary>
+    private static Wakeup.Awaiter ReadHeaderAsync(PipeReader input, Wakeup reader, CancellationToken stopping)
+    {
+        var hasBegun = false;
+        try
+        {
+            var read = input.ReadAtLeastAsync(YamuxHeader.Size, stopping);
+            hasBegun = true;
+            return reader.RunAfter(read);
+        }
+        finally
+        {
+            if (!hasBegun)
+            {
+                reader.Queue();
             }
         }
     }
@@ -351,7 +386,8 @@ public sealed class YamuxSession
         }
     }
 
-    private async ValueTask ReceiveAsync(YamuxHeader header, PipeReader input, CancellationToken stopping)
+    /// <returns>The stream's reader, if it was waiting for the end of this frame.</returns>
+    private async ValueTask<Wakeup> ReceiveAsync(YamuxHeader header, PipeReader input, CancellationToken stopping)
     {
         var stream = FindOrOpenStream(header);
         if (header.Type == FrameType.WindowUpdate)
@@ -363,8 +399,10 @@ public sealed class YamuxSession
             throw new YamuxException("receive window exceeded");
         }
 
+        Wakeup reader = default;
         for (var left = header.Type == FrameType.Data ? header.Length : 0; left > 0; )
         {
+            reader.Queue();
             var read = await input.ReadAsync(stopping);
             var part = read.Buffer.Slice(0, Math.Min(read.Buffer.Length, left));
             if (part.IsEmpty)
@@ -374,12 +412,13 @@ public sealed class YamuxSession
 
             // On a slow link, one large frame can take longer than the timeouts for a silent peer.
             Volatile.Write(ref _heardAt, _time.GetTimestamp());
-            stream?.Received(part);
+            reader = stream?.Received(part) ?? default;
             left -= (uint)part.Length;
             input.AdvanceTo(part.End);
         }
 
         stream?.Flagged(header.Flags);
+        return reader;
     }
 
     private static YamuxHeader ReadHeader(in ReadOnlySequence<byte> buffer)
@@ -416,7 +455,7 @@ public sealed class YamuxSession
             }
         }
 
-        Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Reset, header.Stream, 0), default);
+        Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Reset, header.Stream, 0));
         return null;
     }
 
@@ -425,7 +464,15 @@ public sealed class YamuxSession
         using var timeout = new ResettableTimeout(Timeout.InfiniteTimeSpan, _time, stopping);
         while (true)
         {
-            var read = await _outgoing.Reader.ReadAsync(stopping);
+            var reading = _outgoing.Reader.ReadAsync(stopping);
+
+            // Other streams could otherwise keep the thread of one writer busy for as long as they send.
+            if (reading.IsCompleted && Wakeup.IsBorrowingThread)
+            {
+                await Task.Yield();
+            }
+
+            var read = await reading;
             try
             {
                 foreach (var part in read.Buffer)

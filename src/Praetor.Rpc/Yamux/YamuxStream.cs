@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using Praetor.Foundation;
 using Praetor.Foundation.Limits;
 
 namespace Praetor.Rpc.Yamux;
@@ -9,7 +8,7 @@ namespace Praetor.Rpc.Yamux;
 internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 {
     // The session limits what arrives by the window, so the pipe needs no limit.
-    private readonly Pipe _incoming = new(new PipeOptions(pauseWriterThreshold: 0, useSynchronizationContext: false));
+    private readonly Pipe _incoming = new(Wakeup.Options);
 
     // Guards the fields below.
     private readonly Lock _gate = new();
@@ -98,7 +97,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
         {
             var room = await RoomToSendAsync(buffer.Length, cancellationToken);
             await session.ReserveAsync(room, cancellationToken);
-            session.Send(new YamuxHeader(FrameType.Data, FrameFlags.None, id, (uint)room), buffer.Span[..room]);
+            session.SendData(id, buffer.Span[..room]);
             buffer = buffer[room..];
         }
     }
@@ -108,7 +107,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
     /// <summary>Aborts the stream, so that the peer's reads and writes fail.</summary>
     public void Reset()
     {
-        session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Reset, id, 0), default);
+        session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Reset, id, 0));
         session.Remove(this);
         Break("stream reset");
     }
@@ -125,7 +124,8 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
     }
 
     /// <summary>Buffers received data. Called by the session's receiving loop only.</summary>
-    public void Received(in ReadOnlySequence<byte> bytes)
+    /// <returns>The stream's reader, if it was waiting.</returns>
+    public Wakeup Received(in ReadOnlySequence<byte> bytes)
     {
         bool hasRoom;
         lock (_gate)
@@ -133,7 +133,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
             _receiveWindow -= bytes.Length;
             if (_broken is not null || _hasPeerFinished || _hasFinished)
             {
-                return;
+                return default;
             }
 
             hasRoom = TryClaimUnreadLocked();
@@ -143,7 +143,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
         {
             Rejections.Count(RejectionReason.RequestMemory);
             Reset();
-            return;
+            return default;
         }
 
         foreach (var part in bytes)
@@ -151,8 +151,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
             _incoming.Writer.Write(part.Span);
         }
 
-        // The pipe has no limit, so the flush completes at once.
-        Invariant.Check(_incoming.Writer.FlushAsync().AsTask().IsCompleted, "a pipe without a limit takes everything");
+        return Wakeup.Flush(_incoming.Writer);
     }
 
     /// <summary>Does what a frame's flags say. Called by the session's receiving loop only.</summary>
@@ -208,7 +207,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
             _hasFinished = true;
         }
 
-        session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Fin, id, 0), default);
+        session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Fin, id, 0));
 
         // Do not wait for the peer's FIN, which may never come. No memory budget covers the stream or its unread bytes
         // any more.
@@ -262,7 +261,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
             _consumed = 0;
         }
 
-        session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.None, id, delta), default);
+        session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.None, id, delta));
     }
 
     private bool TryClaimUnreadLocked() =>

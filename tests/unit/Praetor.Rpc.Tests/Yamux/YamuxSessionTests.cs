@@ -51,6 +51,34 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         Assert.Equal(sent, received);
     }
 
+    /// <summary>A reader can run on the thread that has received its frame.</summary>
+    [Fact]
+    public async Task Reader_that_keeps_its_thread_does_not_delay_another_stream()
+    {
+        await using var first = await _client.OpenAsync(CancellationToken.None);
+        await using var second = await _client.OpenAsync(CancellationToken.None);
+        await using var slow = Assert.IsAssignableFrom<Stream>(await _server.AcceptAsync(CancellationToken.None));
+        await using var other = Assert.IsAssignableFrom<Stream>(await _server.AcceptAsync(CancellationToken.None));
+        using var released = new ManualResetEventSlim();
+        var isBusy = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var busy = ReadAndBlockAsync();
+
+        await first.WriteAsync(new byte[1]);
+        await isBusy.Task;
+        await second.WriteAsync(new byte[1]);
+        await other.ReadExactlyAsync(new byte[1]);
+        released.Set();
+
+        Assert.True(await busy, "The other stream got its byte only after the busy reader had given up.");
+
+        async Task<bool> ReadAndBlockAsync()
+        {
+            await slow.ReadExactlyAsync(new byte[1]).ConfigureAwait(false);
+            isBusy.SetResult();
+            return released.Wait(TimeSpan.FromMinutes(1));
+        }
+    }
+
     [Fact]
     public async Task End_of_a_stream_is_seen_after_its_bytes()
     {
