@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Praetor.Certificates.Issuing;
@@ -12,6 +13,10 @@ namespace Praetor.Platform.Tls;
 /// <summary>Creates real keys and X.509 certificates with the system's cryptography.</summary>
 public sealed class X509Issuer : ICertificateIssuer
 {
+    // OpenSSL needs several times as long to load a key and its certificate as to sign with them. A CA's record keeps its
+    // key text as one object, so the loaded form lives as long as that record.
+    private static readonly ConditionalWeakTable<string, LoadedSigner> Signers = [];
+
     /// <inheritdoc/>
     public string NewKey(string type, int bits) => SigningKey.NewPem(type, bits);
 
@@ -67,9 +72,9 @@ public sealed class X509Issuer : ICertificateIssuer
     /// <inheritdoc/>
     public string Sign(CertificatePlan plan, Signer signer)
     {
-        using var key = SigningKey.FromPem(signer.PrivateKey);
+        var loaded = Load(signer);
         var subject = PublicKey.CreateFromSubjectPublicKeyInfo(Convert.FromBase64String(plan.Key.Encoded), out _);
-        var digest = plan.Role == CertificateRole.Root ? key.Digest : HashAlgorithmName.SHA256;
+        var digest = plan.Role == CertificateRole.Root ? loaded.Digest : HashAlgorithmName.SHA256;
         IEnumerable<X509Extension> extensions =
         [
             .. plan.Role == CertificateRole.Leaf
@@ -78,16 +83,16 @@ public sealed class X509Issuer : ICertificateIssuer
             new X509SubjectKeyIdentifierExtension(MeshCertificates.GetKeyId(subject), critical: false),
             BuildExtension(plan.Names),
         ];
-        return Issue(new(BuildSubject(plan.Names), subject, digest), extensions, plan.Terms, key, signer.Certificate);
+        return Issue(new(BuildSubject(plan.Names), subject, digest), extensions, plan.Terms, loaded);
     }
 
     /// <inheritdoc/>
     public string CrossSign(string root, CertificateTerms terms, Signer signer)
     {
-        using var key = SigningKey.FromPem(signer.PrivateKey);
+        var issuer = Load(signer);
         using var loaded = MeshCertificates.FromPem(root);
         var extensions = loaded.Extensions.Where(static it => it is not X509AuthorityKeyIdentifierExtension);
-        return Issue(new(loaded.SubjectName, loaded.PublicKey, key.Digest), extensions, terms, key, signer.Certificate);
+        return Issue(new(loaded.SubjectName, loaded.PublicKey, issuer.Digest), extensions, terms, issuer);
     }
 
     /// <inheritdoc/>
@@ -100,12 +105,22 @@ public sealed class X509Issuer : ICertificateIssuer
         return trust.Validate(loaded, [], CertificatePurpose.Server, host: null, now);
     }
 
+    private static LoadedSigner Load(Signer signer)
+    {
+        if (!Signers.TryGetValue(signer.PrivateKey, out var loaded) || loaded.Certificate != signer.Certificate)
+        {
+            loaded = new LoadedSigner(signer.PrivateKey, signer.Certificate);
+            Signers.AddOrUpdate(signer.PrivateKey, loaded);
+        }
+
+        return loaded;
+    }
+
     private static string Issue(
         CertificateRequest request,
         IEnumerable<X509Extension> extensions,
         CertificateTerms terms,
-        SigningKey key,
-        string? issuerPem
+        LoadedSigner issuer
     )
     {
         if (terms.NotAfter < terms.NotBefore)
@@ -113,10 +128,7 @@ public sealed class X509Issuer : ICertificateIssuer
             throw new CryptographicException("the certificate would expire before it becomes valid");
         }
 
-        using var issuer = issuerPem is null ? null : MeshCertificates.FromPem(issuerPem);
-        var issuerKey = issuer is null
-            ? MeshCertificates.GetKeyId(request.PublicKey)
-            : MeshCertificates.GetKeyId(issuer);
+        var issuerKey = issuer.KeyId ?? MeshCertificates.GetKeyId(request.PublicKey);
         foreach (var extension in extensions)
         {
             request.CertificateExtensions.Add(extension);
@@ -127,15 +139,7 @@ public sealed class X509Issuer : ICertificateIssuer
         );
         var serial = new byte[sizeof(ulong)];
         BinaryPrimitives.WriteUInt64BigEndian(serial, terms.Serial);
-        // The overload that takes the issuer's certificate would reject a key of another type, and a leaf certificate
-        // that outlives its issuer.
-        using var signed = request.Create(
-            issuer?.SubjectName ?? request.SubjectName,
-            key.Generator,
-            terms.NotBefore,
-            terms.NotAfter,
-            serial
-        );
+        using var signed = issuer.Sign(request, terms, serial);
         return signed.ExportCertificatePem() + "\n";
     }
 
