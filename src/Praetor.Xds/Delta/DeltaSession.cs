@@ -33,7 +33,19 @@ internal sealed class DeltaSession
     private uint _nonce;
 
     /// <summary>The approximate memory of the resource names that the proxy has sent or received.</summary>
-    public long Bytes => _subscriptions.Sum(static it => it?.Bytes ?? 0);
+    public long Bytes
+    {
+        get
+        {
+            var bytes = 0L;
+            foreach (var subscription in _subscriptions)
+            {
+                bytes += subscription?.Bytes ?? 0;
+            }
+
+            return bytes;
+        }
+    }
 
     /// <summary>Whether the proxy has yet to acknowledge a response.</summary>
     public bool IsPending => Array.Exists(_subscriptions, static it => it is { IsPending: true });
@@ -222,7 +234,10 @@ internal sealed class DeltaSession
 
     private DeltaResponse? NextSecrets(ResourceSet resources, bool mayAddPeers)
     {
-        if (Find(ResourceType.Secret) is not { IsPending: false } subscription)
+        if (
+            Find(ResourceType.Secret) is not { IsPending: false } subscription
+            || (!HasRejectedSecrets && subscription.IsSettled(resources[ResourceType.Secret], removes: false))
+        )
         {
             return null;
         }
@@ -333,7 +348,7 @@ internal sealed class DeltaSession
     {
         var kept = type == ResourceType.Listener ? resources.KeptListeners : null;
         var start = type == ResourceType.Cluster ? _start : null;
-        if (Find(type) is not { } subscription)
+        if (Find(type) is not { } subscription || subscription.IsSettled(resources[type], removes))
         {
             return null;
         }

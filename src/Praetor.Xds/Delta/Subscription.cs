@@ -158,6 +158,10 @@ internal sealed class Subscription
     public bool IsBehind(IReadOnlyDictionary<string, XdsResource> resources) =>
         _isPaused || (_pending is not null && _settled?.Resources != resources);
 
+    /// <summary>Whether an earlier comparison has shown that no update is due for these resources.</summary>
+    public bool IsSettled(IReadOnlyDictionary<string, XdsResource> resources, bool removes) =>
+        _settled is { } settled && settled.Resources == resources && (settled.WithRemovals || !removes);
+
     /// <summary>Returns the update to send and marks it as pending. Returns null if no update is due.</summary>
     /// <param name="resources">The resources that the proxy should have.</param>
     /// <param name="removes">Whether to remove all other resources.</param>
@@ -174,8 +178,7 @@ internal sealed class Subscription
         Predicate<XdsResource>? mustWait = null
     )
     {
-        var isSettled = _settled is { } settled && settled.Resources == resources && (settled.WithRemovals || !removes);
-        if (_pending is not null || _isPaused || isSettled)
+        if (_pending is not null || _isPaused || IsSettled(resources, removes))
         {
             return null;
         }
