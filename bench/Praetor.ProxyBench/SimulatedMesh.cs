@@ -19,7 +19,10 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
 {
     private const int Instances = 5;
     private const int Upstreams = 5;
-    private const int Rounds = 5;
+    private const int Rounds = 15;
+
+    // A server rejects a stream that waits too long in its queue. Envoy would then retry, but this client does not.
+    private const int ConnectingMax = 500;
     private const string Common = "common";
 
     private const string Config = """
@@ -128,6 +131,11 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
     {
         for (var at = 0; at < Proxies; at++)
         {
+            while (at - _arrivals.Count >= ConnectingMax && !_arrivals.All.IsCompleted)
+            {
+                await Task.Delay(10);
+            }
+
             var channel = XdsCall.ChannelTo(_agent);
             var call = new XdsCall(channel, isTransparent ? FormatToken(at) : null);
             var node = new Node
@@ -148,6 +156,8 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
             _arrivals.Add(response.TypeUrl, proxy);
             await envoy.RespondAsync(response);
         }
+
+        _arrivals.Fail($"The stream of proxy {proxy} has ended: {call.End}");
     }
 
     private static string FormatToken(int proxy) => $"00000000-0000-0000-0001-{proxy:d12}";
@@ -232,6 +242,19 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
 
         public Task<double[]> All => _all.Task;
 
+        public int Count
+        {
+            get
+            {
+                lock (_times)
+                {
+                    return _times.Count;
+                }
+            }
+        }
+
+        public void Fail(string reason) => _all.TrySetException(new InvalidOperationException(reason));
+
         public void Add(string typeUrl, int proxy)
         {
             lock (_times)
@@ -242,7 +265,7 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
                     && _times.Count == expected
                 )
                 {
-                    _all.SetResult([.. _times.Values.Order()]);
+                    _all.TrySetResult([.. _times.Values.Order()]);
                 }
             }
         }
