@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
+using Praetor.Agent.Registration;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.ServerCalls;
@@ -51,7 +52,18 @@ internal sealed partial class CatalogWriter(
             await WriteAsync(new ConcurrentQueue<IReadOnlyList<PendingSync>>([removals]), outcome, cancellationToken);
         }
 
-        // 3. Write the services and checks concurrently.
+        // 3. Write the node's maintenance check. The services of a drained node would otherwise pass for a moment.
+        if (local.View.Check(Maintenance.NodeCheckId) is { IsInSync: false })
+        {
+            PendingSync[] maintenance = [PendingSync.ForCheck(Maintenance.NodeCheckId)];
+            await WriteAsync(
+                new ConcurrentQueue<IReadOnlyList<PendingSync>>([maintenance]),
+                outcome,
+                cancellationToken
+            );
+        }
+
+        // 4. Write the services and checks concurrently.
         var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_rejected.PlanRound(local.View));
 
         var writers = Enumerable
@@ -60,7 +72,7 @@ internal sealed partial class CatalogWriter(
             .ToList();
         await Task.WhenAll(writers);
 
-        // 4. Without ACLs, write the node last. Every registration above contains it, so it is usually in sync by now.
+        // 5. Without ACLs, write the node last. Every registration above contains it, so it is usually in sync by now.
         if (!isNodeFirst && outcome.Unreachable is null)
         {
             await WriteAsync(PendingSync.OfNode, outcome, cancellationToken);
