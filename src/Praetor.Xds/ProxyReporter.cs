@@ -59,6 +59,8 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
         return
         [
             .. proxies
+                // The leader has no use for the open requests, and each change of their number would cause a report.
+                .Select(static it => it with { CountsOpen = false, OpenInbound = 0 })
                 .Select(static it => it with { Notes = [.. (it.Notes ?? []).Take(NotesMax)] })
                 .TakeWhile(it => (size += it.WithoutTraffic().Size()) <= ProxyReport.SizeMax)
                 .Select(it =>

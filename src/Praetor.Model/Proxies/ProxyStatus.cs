@@ -74,6 +74,16 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public IReadOnlyList<CallCount>? Traffic { get; init; }
 
+    /// <summary>Whether the proxy reports <see cref="OpenInbound"/>. Only the proxy's own agent knows both.</summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(Ignore = true)]
+    public bool CountsOpen { get; init; }
+
+    /// <inheritdoc cref="ProxyTraffic.OpenInbound"/>
+    [WireField(OmitEmpty = true)]
+    [JsonField(Ignore = true)]
+    public int OpenInbound { get; init; }
+
     /// <summary>Since when a disconnected proxy has had no stream. It is zero if a sidecar has never had one.</summary>
     [JsonField(Ignore = true)]
     public GoTime DisconnectedAt { get; init; } = GoTime.Zero;

@@ -38,6 +38,14 @@ public sealed partial record ProxyTraffic
     [WireField(OmitEmpty = true)]
     public GatewayCertificate? Certificate { get; init; }
 
+    /// <summary>False in the reports of Praetor 1.0, whose <see cref="OpenInbound"/> is always 0.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool CountsOpen { get; init; }
+
+    /// <summary>How many inbound HTTP requests and inbound TCP connections are open.</summary>
+    [WireField(OmitEmpty = true)]
+    public int OpenInbound { get; init; }
+
     /// <summary>Null if the text is malformed or exceeds a limit.</summary>
     public static ProxyTraffic? FromText(string text)
     {
@@ -46,7 +54,11 @@ public sealed partial record ProxyTraffic
             return
                 text.Length <= TextLengthMax
                 && WireRecords.Decode<ProxyTraffic>(Convert.FromBase64String(text))
-                    is { Counts.Count: <= CountsMax, ListenError.Length: <= CallCount.ErrorLengthMax } traffic
+                    is {
+                        Counts.Count: <= CountsMax,
+                        ListenError.Length: <= CallCount.ErrorLengthMax,
+                        OpenInbound: >= 0
+                    } traffic
                 && traffic.Certificate is null or { Name.Length: <= NamesLengthMax }
                 ? traffic
                 : null;

@@ -61,6 +61,7 @@ internal sealed class RequestHandler(
         }
 
         var responding = Task.CompletedTask;
+        reports.ChangeOpen(call, 1);
         try
         {
             streamCharge?.Add(StreamBudget.AdmissionBytes);
@@ -71,6 +72,7 @@ internal sealed class RequestHandler(
         }
         finally
         {
+            reports.ChangeOpen(call, -1);
             downstream.Forget(call);
             streamCharge?.Add(-StreamBudget.AdmissionBytes);
             memory.End(call);

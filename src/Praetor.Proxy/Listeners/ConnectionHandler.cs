@@ -170,7 +170,16 @@ internal sealed class ConnectionHandler(
         }
         else if (chain.Tcp is { } tcp)
         {
-            traffic.Failure = await new TcpRelay(traffic, tcp, reports, time).RunAsync(tables);
+            reports.ChangeOpen(traffic, 1);
+            try
+            {
+                traffic.Failure = await new TcpRelay(traffic, tcp, reports, time).RunAsync(tables);
+            }
+            finally
+            {
+                reports.ChangeOpen(traffic, -1);
+            }
+
             reports.Ended(traffic, tcp.Logs);
         }
     }

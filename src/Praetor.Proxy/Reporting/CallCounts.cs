@@ -30,6 +30,11 @@ internal sealed class CallCounts
     // Cached, because ConcurrentDictionary.Count takes all of the dictionary's locks.
     private volatile bool _isFull;
 
+    private int _open;
+
+    // Set while the report loop waits without a timer. At other times, a request saves the cost of waking the loop.
+    private volatile bool _isAsleep;
+
     /// <summary>Provides <see cref="ProxyTraffic.ListenError"/>. Call <see cref="Wake"/> after a change.</summary>
     public Func<string> ListenError { get; set; } = static () => "";
 
@@ -37,6 +42,16 @@ internal sealed class CallCounts
     public Func<GatewayCertificate?> Certificate { get; set; } = static () => null;
 
     public void Wake() => _wakes.Writer.TryWrite(true);
+
+    /// <summary>Adds 1 or -1 to <see cref="ProxyTraffic.OpenInbound"/>.</summary>
+    public void ChangeOpen(int change)
+    {
+        Interlocked.Add(ref _open, change);
+        if (_isAsleep)
+        {
+            Wake();
+        }
+    }
 
     /// <summary>Counts a call. A call of a new series is ignored while the table is full.</summary>
     /// <param name="series">The labels of the call.</param>
@@ -91,21 +106,22 @@ internal sealed class CallCounts
     }
 
     /// <summary>
-    /// Sends the current totals. It then reports each interval that has calls, and the first idle interval. An idle
-    /// proxy has no timer.
+    /// Sends the current totals. It then reports each interval that has calls or changes the number of open calls, and
+    /// the first idle interval. An idle proxy has no timer.
     /// </summary>
     public async Task ReportAsync(Func<ProxyTraffic, Task> send, TimeProvider time, CancellationToken ended)
     {
         // The calls from before this stream have no known interval, and so no rate.
         var seconds = double.PositiveInfinity;
-        (string Error, GatewayCertificate? Certificate) sent = ("", null);
+        (string Error, GatewayCertificate? Certificate, int Open)? sent = null;
         while (true)
         {
             var counts = Take(seconds, time.GetUtcNow());
             var began = time.GetTimestamp();
             var error = string.Concat(ListenError().Take(CallCount.ErrorLengthMax));
             var certificate = Certificate();
-            if (counts.Count > 0 || (error, certificate) != sent)
+            var open = Volatile.Read(ref _open);
+            if (counts.Count > 0 || (error, certificate, open) != sent)
             {
                 await send(
                     new ProxyTraffic
@@ -113,19 +129,38 @@ internal sealed class CallCounts
                         Counts = counts,
                         ListenError = error,
                         Certificate = certificate,
+                        CountsOpen = true,
+                        OpenInbound = open,
                     }
                 );
-                sent = (error, certificate);
+                sent = (error, certificate, open);
             }
 
             if (!counts.Exists(static it => it.Rate > 0) && !_wakes.Reader.TryRead(out _))
             {
-                await _wakes.Reader.ReadAsync(ended);
+                await SleepAsync(open, ended);
                 began = time.GetTimestamp();
             }
 
             await Task.Delay(Interval, time, ended);
             seconds = time.GetElapsedTime(began).TotalSeconds;
+        }
+    }
+
+    /// <summary>Waits for a change. The flag is set before the count is compared, so that no change is missed.</summary>
+    private async Task SleepAsync(int reportedOpen, CancellationToken ended)
+    {
+        Interlocked.Exchange(ref _isAsleep, true);
+        try
+        {
+            if (Volatile.Read(ref _open) == reportedOpen)
+            {
+                await _wakes.Reader.ReadAsync(ended);
+            }
+        }
+        finally
+        {
+            _isAsleep = false;
         }
     }
 

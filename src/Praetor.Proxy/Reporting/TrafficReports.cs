@@ -10,6 +10,15 @@ namespace Praetor.Proxy.Reporting;
 /// <param name="service">The name of the sidecar's service or of the gateway, for the labels of metrics.</param>
 internal sealed class TrafficReports(string service, CallCounts? calls, ProxyServices services, ProxyLog log)
 {
+    /// <summary>Tells a drain that an inbound request or TCP connection has begun (1) or has ended (-1).</summary>
+    public void ChangeOpen(Traffic traffic, int change)
+    {
+        if (traffic.Downstream.IsInbound)
+        {
+            calls?.ChangeOpen(change);
+        }
+    }
+
     public void Ended(Traffic traffic, IReadOnlyList<AccessLogFormat> accessLogs)
     {
         if (traffic.Failure is { Cause.Length: > 0 } failure)

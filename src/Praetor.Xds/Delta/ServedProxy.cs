@@ -233,7 +233,9 @@ internal sealed class ServedProxy : IDisposable
             IsOutdated = _isOutdated,
             SigningKeyID = _acknowledged.SigningKeyId,
             ValidBefore = _acknowledged.Leaf.ValidBefore,
-            Traffic = _traffic?.Counts,
+            Traffic = _traffic?.Counts is [_, ..] counts ? counts : null,
+            CountsOpen = _traffic?.CountsOpen ?? false,
+            OpenInbound = _traffic?.OpenInbound ?? 0,
             HasNoListener = (_hasNoListener && _described.Kind != ServiceKinds.ConnectProxy) || ListenError.Length > 0,
             Certificate = new[] { _certificate, _traffic?.Certificate }.MinBy(static it => it?.NotAfter),
         };

@@ -93,11 +93,41 @@ public sealed class CallCountsTests
             TimeSpan.FromHours(1)
         );
 
-        Assert.Equal(["in use", ""], reported);
+        Assert.Equal(["", "in use", ""], reported);
 
         Task KeepAsync(ProxyTraffic traffic)
         {
             reported.Add(ProxyTraffic.FromText(traffic.ToText())?.ListenError);
+            return Task.CompletedTask;
+        }
+    }
+
+    [Fact]
+    public void An_idle_proxy_reports_each_change_of_its_open_calls_and_nothing_in_between()
+    {
+        var (world, counts, reported) = (new SimWorld(1), new CallCounts(), new List<(bool?, int?)>());
+        world.Run(
+            async () =>
+            {
+                var reporting = counts.ReportAsync(KeepAsync, world, CancellationToken.None);
+                foreach (var change in (int[])[1, 1, -1, -1])
+                {
+                    await Task.Delay(TimeSpan.FromMinutes(1), world, CancellationToken.None);
+                    counts.ChangeOpen(change);
+                }
+
+                await Task.Delay(TimeSpan.FromSeconds(6), world, CancellationToken.None);
+                Assert.False(reporting.IsCompleted);
+            },
+            TimeSpan.FromHours(1)
+        );
+
+        Assert.Equal([(true, 0), (true, 1), (true, 2), (true, 1), (true, 0)], reported);
+
+        Task KeepAsync(ProxyTraffic sent)
+        {
+            var traffic = ProxyTraffic.FromText(sent.ToText());
+            reported.Add((traffic?.CountsOpen, traffic?.OpenInbound));
             return Task.CompletedTask;
         }
     }
@@ -132,7 +162,9 @@ public sealed class CallCountsTests
             },
             TimeSpan.FromHours(1)
         );
-        return reports;
+
+        // The first report only says that the proxy counts its open calls.
+        return reports[1..];
 
         Task KeepAsync(ProxyTraffic traffic)
         {
