@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
 using System.Text;
@@ -38,6 +39,16 @@ internal sealed record NewService : INewInstance
     /// <summary>An http, https or tcp URL; empty for no check.</summary>
     public string Check { get; init; } = "";
 
+    /// <summary>They apply to <see cref="Check"/>.</summary>
+    public Thresholds Thresholds { get; init; }
+
+    /// <summary>The sidecar inherits the tags and the metadata, so the subsets of the mesh can select by them.</summary>
+    public IReadOnlyList<string> Tags { get; init; } = [];
+
+    /// <summary>The metadata without <see cref="MetaKey"/>.</summary>
+    public ImmutableSortedDictionary<string, string> Meta { get; init; } =
+        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+
     public bool IsInMesh { get; init; }
 
     /// <summary>The protocol for the <c>service-defaults</c> config entry; empty to leave that config entry alone.</summary>
@@ -64,6 +75,7 @@ internal sealed record NewService : INewInstance
         CheckUrl() is { } url
             ? url.GetComponents(UriComponents.AbsoluteUri & ~UriComponents.UserInfo, UriFormat.UriEscaped)
                 + (url.UserInfo.Length > 0 ? CredentialsMark : "")
+                + Thresholds.Note
             : "";
 
     /// <summary>
@@ -78,6 +90,10 @@ internal sealed record NewService : INewInstance
             Address = service.Address,
             Port = service.Port,
             Weights = service.Weights,
+            Tags = service.Tags ?? [],
+            Meta = (service.Meta?.Where(static it => it.Key != MetaKey) ?? []).ToImmutableSortedDictionary(
+                StringComparer.Ordinal
+            ),
             IsInMesh = sidecar is not null,
             Upstreams =
             [
@@ -89,7 +105,9 @@ internal sealed record NewService : INewInstance
 
     /// <summary>Returns the URL of a registered check, or null if the URL has credentials, which cannot be read.</summary>
     public static string? ReadCheck(HealthCheck check) =>
-        check.Notes.EndsWith(CredentialsMark, StringComparison.Ordinal) ? null : check.Notes;
+        Thresholds.Split(check.Notes).Target is var url && url.EndsWith(CredentialsMark, StringComparison.Ordinal)
+            ? null
+            : url;
 
     /// <summary>
     /// Whether the text is valid as a service identity, and within the names of a systemd unit, a user and a file.
@@ -138,7 +156,7 @@ internal sealed record NewService : INewInstance
             return "-address must be an IP address or a host name.";
         }
 
-        return ValidateUpstreams();
+        return ValidateLabels() ?? ValidateUpstreams();
     }
 
     public AclToken TokenFor(string node) =>
@@ -157,6 +175,8 @@ internal sealed record NewService : INewInstance
             .Compare("-address", before.Address, Address)
             .Compare("-port", before.Port, Port)
             .Compare("-check", check, CheckNote)
+            .Compare("-tag", before.FormatTags(), FormatTags())
+            .Compare("-meta", before.FormatMeta(), FormatMeta())
             .Compare("-mesh", before.IsInMesh, IsInMesh)
             .Compare("-upstream", before.FormatUpstreams(), FormatUpstreams());
     }
@@ -180,7 +200,11 @@ internal sealed record NewService : INewInstance
             ["Port"] = Port,
             ["Weights"] = WeightsJson(),
             ["Token"] = token,
-            ["Meta"] = new JsonObject { [MetaKey] = RegisteredInstance.DeriveFingerprint(token) },
+            ["Tags"] = new JsonArray([.. Tags.Select(static it => (JsonNode)it)]),
+            ["Meta"] = new JsonObject(
+                Meta.SetItem(MetaKey, RegisteredInstance.DeriveFingerprint(token))
+                    .Select(static it => KeyValuePair.Create<string, JsonNode?>(it.Key, it.Value))
+            ),
         };
         if (CheckUrl() is { } url)
         {
@@ -190,6 +214,8 @@ internal sealed record NewService : INewInstance
                 [kind] = target,
                 ["Interval"] = "10s",
                 ["Notes"] = CheckNote,
+                ["SuccessBeforePassing"] = Thresholds.Successes ?? 0,
+                ["FailuresBeforeCritical"] = Thresholds.Failures ?? 0,
             };
         }
 
@@ -208,6 +234,10 @@ internal sealed record NewService : INewInstance
     private string FormatUpstreams() =>
         string.Join(' ', Upstreams.Select(static it => $"{it.Service}:{it.Port}").Order(StringComparer.Ordinal));
 
+    private string FormatTags() => string.Join(", ", Tags.Order(StringComparer.Ordinal));
+
+    private string FormatMeta() => string.Join(", ", Meta.Select(static it => $"{it.Key}={it.Value}"));
+
     private JsonObject? WeightsJson() =>
         Weights is { } it ? new() { ["Passing"] = it.Passing, ["Warning"] = it.Warning } : null;
 
@@ -219,6 +249,23 @@ internal sealed record NewService : INewInstance
         && url is { Scheme: "http" or "https" } or { Scheme: "tcp", Port: > 0, PathAndQuery: "/" }
             ? url
             : null;
+
+    private string? ValidateLabels()
+    {
+        if (Tags.Contains(""))
+        {
+            return "-tag cannot be empty.";
+        }
+
+        if (Meta.ContainsKey(MetaKey))
+        {
+            return $"-meta cannot set {MetaKey}, because the command sets that key itself.";
+        }
+
+        return MetadataRules.ValidateService(ServiceKinds.Typical, Meta.Add(MetaKey, "")) is { } fault
+            ? $"-meta is invalid: {fault}"
+            : null;
+    }
 
     private string? ValidateUpstreams()
     {

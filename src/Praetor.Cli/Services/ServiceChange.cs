@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Model.Catalog;
 
 namespace Praetor.Cli.Services;
 
@@ -16,7 +17,43 @@ internal sealed record ServiceChange
 
     public IReadOnlyList<string> RemovedUpstreams { get; init; } = [];
 
-    public bool IsEmpty => this is { Port: null, Check: "", Upstreams: [], RemovedUpstreams: [] };
+    public IReadOnlyList<string> Tags { get; init; } = [];
+
+    public IReadOnlyList<string> RemovedTags { get; init; } = [];
+
+    public IReadOnlyList<KeyValuePair<string, string>> Meta { get; init; } = [];
+
+    public IReadOnlyList<string> RemovedMeta { get; init; } = [];
+
+    public Thresholds Thresholds { get; init; }
+
+    public bool IsEmpty =>
+        this
+            is { Port: null, Check: "", Upstreams: [], RemovedUpstreams: [], Thresholds.IsEmpty: true }
+                and { Tags: [], RemovedTags: [], Meta: [], RemovedMeta: [] };
+
+    /// <summary>
+    /// Takes from the registered check what the flags omit. A check is replaced as a whole, so new thresholds need the
+    /// old URL, and a new URL or token needs the old thresholds.
+    /// </summary>
+    /// <exception cref="CommandException">The thresholds change, and the URL is not known.</exception>
+    public ServiceChange CompleteFrom(HealthCheck? check)
+    {
+        var completed = this with { Thresholds = Thresholds.Or(Thresholds.Split(check?.Notes ?? "").Thresholds) };
+        if (Thresholds.IsEmpty || Check.Length > 0)
+        {
+            return completed;
+        }
+
+        return check is not null && NewService.ReadCheck(check) is { Length: > 0 } url
+            ? completed with
+            {
+                Check = url,
+            }
+            : throw new CommandException(
+                "The thresholds also need -check, because the service has no check, or the check's URL cannot be read back."
+            );
+    }
 
     /// <exception cref="CommandException">The change does not fit the service.</exception>
     public NewService ApplyTo(NewService service)
@@ -33,6 +70,9 @@ internal sealed record ServiceChange
         {
             Port = Port ?? service.Port,
             Check = Check,
+            Thresholds = Thresholds,
+            Tags = [.. service.Tags.Except(RemovedTags, StringComparer.Ordinal).Union(Tags, StringComparer.Ordinal)],
+            Meta = service.Meta.RemoveRange(RemovedMeta).SetItems(Meta),
             Upstreams = [.. service.Upstreams.Where(it => !dropped.Contains(it.Service)), .. Upstreams],
         };
         return changed.Fault() is { } fault ? throw new CommandException(fault) : changed;

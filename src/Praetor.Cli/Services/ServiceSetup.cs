@@ -186,11 +186,13 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         RequireTokenOwner(found, registration);
         var existing = await ReadInstanceAsync(registration, cancellationToken);
         var before = NewService.FromRegistered(registration, existing.Sidecar);
+        var isEmpty = change.IsEmpty;
+        change = change.CompleteFrom(existing.Check);
         var service = change.ApplyTo(before);
 
         // Without -check, the check stays. Credentials in -check cannot be compared, and may be new.
         var compared = change.Check.Length == 0 ? existing with { Check = null } : existing;
-        var newSecret = FindNewSecret(service, found, existing, isRequested: change.IsEmpty);
+        var newSecret = FindNewSecret(service, found, existing, isRequested: isEmpty);
         if (
             newSecret is null
             && service.CompareWith(compared).IsEmpty

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Praetor.Cli.Hosts;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
@@ -14,6 +15,9 @@ internal sealed class ServicesAddCommand : ApiCommand
     private readonly GoFlag<bool> _mesh;
     private readonly GoFlag<string> _protocol;
     private readonly GoFlag<IReadOnlyList<string>> _upstreams;
+    private readonly GoFlag<IReadOnlyList<string>> _tags;
+    private readonly GoFlag<IReadOnlyDictionary<string, string>> _meta;
+    private readonly Func<Thresholds> _readThresholds;
 
     public ServicesAddCommand()
         : base(HttpFlagKinds.Client)
@@ -41,6 +45,9 @@ internal sealed class ServicesAddCommand : ApiCommand
             "upstream",
             "A service that this service calls, and the local port for those calls, as `name:port`. May be repeated."
         );
+        _tags = Flags.AddList("tag", "A `tag` of the instance and its sidecar. May be repeated.");
+        _meta = Flags.AddMap("meta", "Metadata of the instance and its sidecar, as `key=value`. May be repeated.");
+        _readThresholds = Thresholds.AddFlags(Flags);
     }
 
     protected override string Usage => "praetor services add NAME [options]";
@@ -87,6 +94,11 @@ internal sealed class ServicesAddCommand : ApiCommand
             return Fail(context, fault);
         }
 
+        if (service is { Check: "", Thresholds.IsEmpty: false })
+        {
+            return Fail(context, "-success-before-passing and -failures-before-critical require -check.");
+        }
+
         using var signal = EndSignal.IncludingHangUp(context, cancellationToken);
         return await RequestAsync(
             context,
@@ -107,6 +119,9 @@ internal sealed class ServicesAddCommand : ApiCommand
             Address = _address.Value,
             Port = _port.Value,
             Check = _check.Value,
+            Thresholds = _readThresholds(),
+            Tags = [.. _tags.Value.Distinct(StringComparer.Ordinal)],
+            Meta = _meta.Value.ToImmutableSortedDictionary(StringComparer.Ordinal),
             IsInMesh = _mesh.Value,
             Protocol = _protocol.Value,
             Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Parse)],

@@ -71,6 +71,74 @@ public sealed class ServiceSetupTests : IDisposable
     }
 
     [Fact]
+    public async Task Update_keeps_the_tags_metadata_and_thresholds_that_it_does_not_change()
+    {
+        var canary = Web with
+        {
+            Check = "http://localhost:8080/health",
+            Thresholds = new(Successes: 3, Failures: null),
+            Tags = ["canary", "eu"],
+            Meta = Web.Meta.Add("version", "2").Add("owner", "shop"),
+        };
+        await AddAsync(canary);
+        Assert.False((await AddAsync(canary)).IsChange);
+        var error = await Assert.ThrowsAsync<CommandException>(() => AddAsync(Web with { Check = canary.Check }));
+        Assert.Matches("(?s)success_before_passing=3.*-tag.*-meta", error.Message);
+
+        await UpdateAsync(
+            new()
+            {
+                Check = "http://localhost:8080/ready",
+                RemovedTags = ["canary"],
+                Tags = ["stable"],
+            }
+        );
+        await UpdateAsync(
+            new()
+            {
+                Thresholds = new(null, Failures: 2),
+                Meta = [new("version", "3")],
+                RemovedMeta = ["owner"],
+            }
+        );
+
+        var (service, check) = (_agent.Registration, _agent.Registration?["Check"]);
+        Assert.Equal("""["eu","stable"]""", service?["Tags"]?.ToJsonString());
+        Assert.Equal(("3", ""), ($"{service?["Meta"]?["version"]}", $"{service?["Meta"]?["owner"]}"));
+        Assert.Equal(
+            "http://localhost:8080/ready 3 2",
+            $"{check?["HTTP"]} {check?["SuccessBeforePassing"]} {check?["FailuresBeforeCritical"]}"
+        );
+        Assert.False((await UpdateAsync(new() { Thresholds = new(3, 2), Tags = ["eu"] })).IsChange);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("http://user:secret@localhost:8080/health")]
+    public async Task New_thresholds_need_a_URL_that_can_be_read_back(string check)
+    {
+        await AddAsync(Web with { Check = check, Thresholds = new(2, null) });
+
+        var error = await Assert.ThrowsAsync<CommandException>(() => UpdateAsync(new() { Thresholds = new(3, null) }));
+
+        Assert.Contains("also need -check", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("-tag=", "cannot be empty")]
+    [InlineData("-meta=a b=c", "-meta is invalid")]
+    [InlineData("-meta=praetor-services-add=x", "sets that key itself")]
+    [InlineData("-success-before-passing=2", "require -check")]
+    [InlineData("-failures-before-critical=0", "at least 1")]
+    public async Task Bad_tags_metadata_and_thresholds_are_rejected_before_any_request(string flag, string error)
+    {
+        var run = await CliRun.RunAsync(["services", "add", "web", flag]);
+
+        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+        Assert.Empty(run.Agent.Surprises);
+    }
+
+    [Fact]
     public async Task Repeated_add_says_that_it_cannot_compare_the_credentials_of_a_check()
     {
         await AddAsync(Web with { Check = "http://user:old@localhost:8080/health" });
