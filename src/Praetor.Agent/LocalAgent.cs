@@ -6,6 +6,7 @@ using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Caching;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Coordinates;
+using Praetor.Agent.Drains;
 using Praetor.Agent.Events;
 using Praetor.Agent.Leaves;
 using Praetor.Agent.Local;
@@ -66,6 +67,7 @@ public sealed class LocalAgent
             new Random(seams.Random.Next()),
             Logger<CheckRunner>()
         );
+        FreshChecks = new FreshChecks(Local, _runner, seams.Time);
         var jitter = new Jitter(new Random(seams.Random.Next()));
         Cache = CreateCache(seams, jitter);
         Leaves = CreateLeafCache(config, seams, jitter);
@@ -132,6 +134,9 @@ public sealed class LocalAgent
 
     /// <summary>Registers and deregisters services and checks.</summary>
     public Registrar Registrar { get; }
+
+    /// <summary>Runs checks ahead of their schedule, for the end of a drain.</summary>
+    public FreshChecks FreshChecks { get; }
 
     /// <summary>The events that the datacenter's gossip pool broadcasts.</summary>
     public AgentEvents Events { get; }

@@ -105,6 +105,15 @@ internal sealed partial class CheckRunner
     /// <summary>Removes a check from the schedule.</summary>
     public void Stop(string id) => ChangeSchedule(() => _schedule.Remove(id));
 
+    /// <inheritdoc cref="CheckSchedule.RequestResult"/>
+    public string? RequestResult(string id, TimeSpan since)
+    {
+        var now = Now;
+        string? status = null;
+        ChangeSchedule(() => status = _schedule.RequestResult(id, since, now));
+        return status;
+    }
+
     /// <summary>Sets the result of a TTL check and renews its TTL. False if the check is of another type.</summary>
     /// <param name="id">The check.</param>
     /// <param name="status">See <see cref="HealthStatus"/>.</param>

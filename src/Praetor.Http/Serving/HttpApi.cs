@@ -8,6 +8,7 @@ using Praetor.Http.ChangeStreams;
 using Praetor.Http.ConfigEntries;
 using Praetor.Http.Coordinates;
 using Praetor.Http.Diagnosis;
+using Praetor.Http.Drains;
 using Praetor.Http.Events;
 using Praetor.Http.Intentions;
 using Praetor.Http.Journal;
@@ -92,6 +93,7 @@ public static class HttpApi
             new AutopilotEndpoints(settings, agent).Routes,
             new SummaryEndpoints(agent).Routes,
             new AgentCommandEndpoints(settings, agent).Routes,
+            new DrainEndpoints(agent).Routes,
             new UsageEndpoints(agent).Routes,
             new SnapshotEndpoints(agent).Routes,
             new ProfileEndpoints(agent).Routes,

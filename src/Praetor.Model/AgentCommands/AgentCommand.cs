@@ -21,7 +21,7 @@ public sealed partial record AgentCommand
 
     /// <summary>
     /// The action, which is <c>register</c>, <c>deregister</c>, <c>set-weights</c>, <c>start-maintenance</c>,
-    /// <c>end-maintenance</c> or <c>force-leave</c>.
+    /// <c>end-maintenance</c>, <c>drain</c> or <c>force-leave</c>.
     /// </summary>
     public string Action { get; init; } = "";
 
@@ -37,8 +37,16 @@ public sealed partial record AgentCommand
     /// </summary>
     public string ServiceName { get; init; } = "";
 
-    /// <summary>The reason for <c>start-maintenance</c>.</summary>
+    /// <summary>The reason for <c>start-maintenance</c> and <c>drain</c>.</summary>
     public string Reason { get; init; } = "";
+
+    /// <summary>How many healthy instances each service must keep, for <c>drain</c>. The minimum is 1.</summary>
+    [WireField(OmitEmpty = true)]
+    public int Keep { get; init; }
+
+    /// <summary>The names of the services that may lose all instances, for <c>drain</c>.</summary>
+    [WireField(OmitEmpty = true)]
+    public IReadOnlyList<string>? Except { get; init; }
 
     /// <summary>The weights of the instance, for <c>register</c> and <c>set-weights</c>.</summary>
     public Weights? Weights { get; init; }
@@ -70,6 +78,7 @@ public sealed partial record AgentCommand
             AgentCommandActions.SetWeights => ServiceID.Length > 0 && Weights is not null,
             AgentCommandActions.StartMaintenance
             or AgentCommandActions.EndMaintenance
+            or AgentCommandActions.Drain
             or AgentCommandActions.ForceLeave => true,
             _ => false,
         };
@@ -84,12 +93,18 @@ public sealed partial record AgentCommand
             return "A command about an instance needs both ServiceID and ServiceName";
         }
 
+        // A server that does not know the field drops it when it forwards the command.
+        if (Action == AgentCommandActions.Drain && Keep < 1)
+        {
+            return "A drain needs a value of at least 1 for Keep. If you have set one, upgrade the servers that run Praetor 1.0";
+        }
+
         if (Port is < 0 or > ushort.MaxValue)
         {
             return "The command has an invalid port";
         }
 
-        if (texts.Concat(Tags ?? []).Sum(static it => it.Length + 1) > LengthMax)
+        if (texts.Concat(Tags ?? []).Concat(Except ?? []).Sum(static it => it.Length + 1) > LengthMax)
         {
             return $"The command has more than {LengthMax} characters";
         }
@@ -106,6 +121,9 @@ public static class AgentCommandActions
     public const string SetWeights = "set-weights";
     public const string StartMaintenance = "start-maintenance";
     public const string EndMaintenance = "end-maintenance";
+
+    /// <summary>Starts maintenance mode, if the leader finds enough other healthy instances.</summary>
+    public const string Drain = "drain";
 
     /// <summary>Removes a failed agent from the gossip pool. The leader does this itself.</summary>
     public const string ForceLeave = "force-leave";

@@ -73,6 +73,32 @@ public sealed class CheckSchedule(Random random)
         }
     }
 
+    /// <summary>
+    /// Returns the status that the latest probe has found, before the thresholds, if that probe began at or after
+    /// <paramref name="since"/>. Otherwise returns null, and makes a probe due as early as
+    /// <see cref="IntervalMin"/> allows. A running probe finishes first. A check without a probe counts as passing.
+    /// </summary>
+    public string? RequestResult(string id, TimeSpan since, TimeSpan now)
+    {
+        if (!_checks.TryGetValue(id, out var check) || check.Kind == CheckKind.Ttl)
+        {
+            return HealthStatus.Passing;
+        }
+
+        if (check.LastResult is { } last && last.Began >= since)
+        {
+            return last.Status;
+        }
+
+        var earliest = check.Began + IntervalMin is { } rested && rested > now ? rested : now;
+        if (_runs.Contains(check) && earliest < check.Due)
+        {
+            Arm(check, earliest);
+        }
+
+        return null;
+    }
+
     /// <summary>Removes a check with its deadline.</summary>
     public void Remove(string id)
     {
@@ -107,8 +133,16 @@ public sealed class CheckSchedule(Random random)
     /// <summary>
     /// Removes and returns the probe that has been due for longest; null if none is. Its result sets a new deadline.
     /// </summary>
-    public DueCheck? TakeProbe(TimeSpan now) =>
-        Take(_runs, now) is { } check ? new DueCheck(check.Id, check.Registration, check.Type, "") : null;
+    public DueCheck? TakeProbe(TimeSpan now)
+    {
+        if (Take(_runs, now) is not { } check)
+        {
+            return null;
+        }
+
+        check.Began = now;
+        return new DueCheck(check.Id, check.Registration, check.Type, "");
+    }
 
     /// <summary>Counts a probe's result and sets the deadline of the next run.</summary>
     /// <returns>The check's new status; null if it does not change, or the check was removed.</returns>
@@ -119,6 +153,7 @@ public sealed class CheckSchedule(Random random)
             return null;
         }
 
+        check.LastResult = check.Began is { } began ? (began, status) : null;
         Arm(check, NextRun(check, now));
         return check.Thresholds.Evaluate(status);
     }
@@ -192,6 +227,11 @@ public sealed class CheckSchedule(Random random)
         public CheckThresholds Thresholds { get; } = new(type, status);
 
         public string LastOutput { get; set; } = "";
+
+        /// <summary>When the latest probe began; null before the first one.</summary>
+        public TimeSpan? Began { get; set; }
+
+        public (TimeSpan Began, string Status)? LastResult { get; set; }
 
         /// <summary>When it expires or runs next.</summary>
         public TimeSpan Due { get; set; }

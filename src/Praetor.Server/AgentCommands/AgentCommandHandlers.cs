@@ -6,6 +6,7 @@ using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.AgentCommands;
 using Praetor.Model.Catalog;
+using Praetor.Model.Drains;
 using Praetor.Model.Events;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
@@ -22,7 +23,7 @@ namespace Praetor.Server.AgentCommands;
 /// 2. A gossip event wakes the agent. The event contains only the node's name, so a forged event causes only one call
 ///    that finds no command.
 /// 3. The agent fetches the command with its own token, and reports the result with its next call. The leader then
-///    responds to the caller.
+///    responds to the caller. A drain also waits until the catalog shows it, and counts against other drains until then.
 /// </remarks>
 internal sealed class AgentCommandHandlers(
     GossipPool lan,
@@ -36,6 +37,14 @@ internal sealed class AgentCommandHandlers(
     private const int Attempts = 10;
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
 
+    // The agent usually writes a maintenance check to the catalog before it reports its result.
+    private const int CatalogPolls = 50;
+    private static readonly TimeSpan CatalogPollInterval = TimeSpan.FromMilliseconds(100);
+
+    private const string TooMany = "Too many commands are waiting for their agents";
+
+    // Makes one step of counting the instances and queueing a drain.
+    private readonly Lock _drainGate = new();
     private readonly PendingAgentCommands _pending = new();
 
     // A cancelled command frees its slot, but has still sent an event to all members. Above this rate, the commands of
@@ -75,15 +84,65 @@ internal sealed class AgentCommandHandlers(
             return EmptyReply.Empty;
         }
 
-        var isOperator = caller.Permissions.Allows(AclResource.Operator, AclAccess.Write, "");
-        if (
-            (!isOperator && !_rate.TryTake())
-            || _pending.TryAdd(command, caller.Permissions.AccessorId, isOperator) is not { } result
-        )
+        if (command.Action == AgentCommandActions.Drain)
         {
-            return new RpcError(RpcErrorCode.NotReady, "Too many commands are waiting for their agents");
+            return await DrainAsync(command, caller, cancellationToken);
         }
 
+        return TryQueue(command, caller.Permissions) is { } result
+            ? await DeliverAsync(command, result, caller, cancellationToken)
+            : new RpcError(RpcErrorCode.NotReady, TooMany);
+    }
+
+    /// <summary>
+    /// A drain that the catalog already shows is only evaluated again. Two drains cannot both pass that evaluation at
+    /// each other's expense, even under two leaders: the state that shows the later drain also shows the earlier one.
+    /// </summary>
+    private async ValueTask<RpcResult<EmptyReply>> DrainAsync(
+        AgentCommand drain,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        TaskCompletionSource<string>? result;
+        lock (_drainGate)
+        {
+            var pending = _pending.ListDrains();
+            var view = store.View();
+            if (
+                new DrainRules(view, pending).Evaluate(drain, it => caller.Permissions.CanReadService(it)) is
+                { } rejection
+            )
+            {
+                return rejection;
+            }
+
+            if (DrainRules.IsInCatalog(drain, view))
+            {
+                return EmptyReply.Empty;
+            }
+
+            result = TryQueue(drain, caller.Permissions);
+        }
+
+        return result is null
+            ? new RpcError(RpcErrorCode.Conflict, $"{DrainTexts.MustWait}. {TooMany}")
+            : await DeliverAsync(drain, result, caller, cancellationToken);
+    }
+
+    private TaskCompletionSource<string>? TryQueue(AgentCommand command, Authorizer permissions)
+    {
+        var isOperator = permissions.Allows(AclResource.Operator, AclAccess.Write, "");
+        return isOperator || _rate.TryTake() ? _pending.TryAdd(command, permissions.AccessorId, isOperator) : null;
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> DeliverAsync(
+        AgentCommand command,
+        TaskCompletionSource<string> result,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
         try
         {
             if (!NamesInstanceOfOtherService(command))
@@ -91,12 +150,36 @@ internal sealed class AgentCommandHandlers(
                 await journal.RecordAgentCommandAsync(command, caller.Author);
             }
 
-            return await WakeUntilAsync(command.Node, result.Task, cancellationToken);
+            var outcome = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
+            return outcome.Error is null && command.Action == AgentCommandActions.Drain
+                ? await WaitForCatalogAsync(command, cancellationToken)
+                : outcome;
         }
         finally
         {
             _pending.Remove(command);
         }
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> WaitForCatalogAsync(
+        AgentCommand drain,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var poll = 0; poll < CatalogPolls; poll++)
+        {
+            if (DrainRules.IsInCatalog(drain, store.View()))
+            {
+                return EmptyReply.Empty;
+            }
+
+            await Task.Delay(CatalogPollInterval, time, cancellationToken);
+        }
+
+        return new RpcError(
+            RpcErrorCode.NoResponse,
+            "The agent has started maintenance mode, but has not written it to the catalog. Read the agent's log"
+        );
     }
 
     private RpcError? ValidateSubmission(AgentCommand command, Authorizer permissions)
@@ -147,7 +230,12 @@ internal sealed class AgentCommandHandlers(
             return serviceDenial;
         }
 
-        return permissions.Require(AclResource.Node, AclAccess.Read, command.Node);
+        // A deployment needs no node permission to drain an instance that really is on the node.
+        return
+            command.Action == AgentCommandActions.Drain
+            && store.View().FindService(command.Node, command.ServiceID, peer: "")?.Service == command.ServiceName
+            ? null
+            : permissions.Require(AclResource.Node, AclAccess.Read, command.Node);
     }
 
     private RpcError? ValidateMember(AgentCommand command)
@@ -234,7 +322,17 @@ internal sealed class AgentCommandHandlers(
                 ? denial
                 : new NextAgentCommandReply
                 {
-                    Command = _pending.Next(request with { Error = ChangeEvents.Shortened(request.Error) }),
+                    Command = ForAgent(_pending.Next(request with { Error = ChangeEvents.Shortened(request.Error) })),
                 }
         );
+
+    /// <summary>For the agent, an admitted drain is only a maintenance mode with a recognizable reason.</summary>
+    private static AgentCommand? ForAgent(AgentCommand? command) =>
+        command is { Action: AgentCommandActions.Drain, Reason: var reason }
+            ? command with
+            {
+                Action = AgentCommandActions.StartMaintenance,
+                Reason = DrainTexts.IsDrain(reason) ? reason : $"{DrainTexts.ReasonPrefix} {reason}".TrimEnd(),
+            }
+            : command;
 }

@@ -56,6 +56,17 @@ internal sealed class PendingAgentCommands
         }
     }
 
+    public List<AgentCommand> ListDrains()
+    {
+        lock (_gate)
+        {
+            return
+            [
+                .. _entries.Select(static it => it.Command).Where(static it => it.Action == AgentCommandActions.Drain),
+            ];
+        }
+    }
+
     public void Remove(AgentCommand command)
     {
         lock (_gate)

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Agent.Drains;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Registration;
 using Praetor.Agent.Telemetry;
@@ -151,6 +152,58 @@ public sealed class CatalogBeforeResponseTests
 
             await Task.Delay(TimeSpan.FromMinutes(5), _world);
             Assert.False(_catalog.Services.ContainsKey("web"));
+        });
+
+    /// <summary>Bug: after a restart, a drained node's service without a check was passing for a moment.</summary>
+    [Fact]
+    public void Catalog_never_has_a_service_of_a_drained_node_without_the_maintenance_check() =>
+        WithAgent(async agent =>
+        {
+            for (var i = 0; i < 20; i++)
+            {
+                await agent.Registrar.RegisterServiceAsync(
+                    new() { Name = $"plain{i}" },
+                    "",
+                    false,
+                    CancellationToken.None
+                );
+            }
+
+            await agent.Registrar.SetNodeMaintenanceAsync(true, "drain: test", "", CancellationToken.None);
+            _catalog.Services.Clear();
+            _catalog.Checks.Clear();
+            var exposed = 0;
+            _catalog.OnRequest = () => exposed += _catalog.Checks.Count == 0 ? _catalog.Services.Count : 0;
+
+            agent.ServerJoined();
+            await Task.Delay(TimeSpan.FromMinutes(5), _world);
+
+            Assert.Equal((20, 0), (_catalog.Services.Count, exposed));
+        });
+
+    [Fact]
+    public void Drain_counts_as_synced_only_when_the_catalog_has_its_start_or_its_end() =>
+        WithAgent(async agent =>
+        {
+            Assert.Null(await agent.Registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None));
+            await agent.Registrar.ReportAsync("service:web", HealthStatus.Passing, "", CancellationToken.None);
+            foreach (var isEnabled in new[] { true, false })
+            {
+                _catalog.FailureShare = 1;
+                await agent.Registrar.SetServiceMaintenanceAsync(
+                    "web",
+                    isEnabled,
+                    "drain:",
+                    "",
+                    CancellationToken.None
+                );
+                Assert.False(new DrainScope(agent.Local.View, "web").Describe("n", []).Synced);
+
+                _catalog.FailureShare = 0;
+                await Task.Delay(TimeSpan.FromMinutes(5), _world);
+                Assert.True(new DrainScope(agent.Local.View, "web").Describe("n", []).Synced);
+                Assert.Equal(isEnabled, _catalog.Checks.ContainsKey("_service_maintenance:web"));
+            }
         });
 
     private void Live(Func<Registrar, Task> scenario) => WithAgent(agent => scenario(agent.Registrar));

@@ -57,6 +57,8 @@ internal sealed class RegistrarWorld
         );
     }
 
+    public TimeProvider Time => _world;
+
     public ScriptedProbe Tcp { get; }
 
     public LogRecorder Log { get; } = new();
