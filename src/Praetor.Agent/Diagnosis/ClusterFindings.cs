@@ -80,7 +80,22 @@ internal static class ClusterFindings
             .Select(static it => it.Node)
             .ToList();
         var others = surveyed.Where(it => it.Kind != FindingKinds.NodeDown || !failed.Contains(it.Node));
-        return status with { Findings = FindingKinds.Ranked(Examine(status, isOwnTokenUnknown).Concat(others)) };
+
+        // A client agent in maintenance mode was probably stopped on purpose, and has a note. A server counts for the quorum.
+        var inMaintenance = surveyed
+            .Where(static it => it.Kind == FindingKinds.Maintenance)
+            .Select(static it => it.Node)
+            .ToList();
+        var expected = status with
+        {
+            Agents =
+            [
+                .. (status.Agents ?? []).Where(it =>
+                    it.Server || it.Failure.Length == 0 || !inMaintenance.Contains(it.Node)
+                ),
+            ],
+        };
+        return status with { Findings = FindingKinds.Ranked(Examine(expected, isOwnTokenUnknown).Concat(others)) };
     }
 
     /// <summary>A green status must not rest on evidence that could not be read.</summary>

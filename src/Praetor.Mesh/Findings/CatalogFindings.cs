@@ -1,5 +1,6 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
+using Praetor.Model.Drains;
 using Praetor.Model.Summaries;
 using static System.FormattableString;
 
@@ -96,7 +97,7 @@ public static class CatalogFindings
             Problem = Invariant($"{problem}: {counts.Passing} of {total} passing"),
             Remedy =
                 kind == FindingKinds.Maintenance
-                    ? "When the work is done, run `praetor maint -disable` on the node"
+                    ? AdviseEnd(row.Cause)
                     : $"Fix the problem that the check reports. To list all instances, run: praetor health {ShellWord.QuoteArguments(row.Name)}",
             Detail = FormatDetail(row.Cause),
             Service = name,
@@ -139,9 +140,20 @@ public static class CatalogFindings
                 Severity = Finding.Note,
                 Kind = FindingKinds.Maintenance,
                 Problem = $"{row.Name} is in maintenance",
-                Remedy = "When the work is done, run `praetor maint -disable` on the node",
+                Remedy = AdviseEnd(cause),
             }
             : finding;
+    }
+
+    private static string AdviseEnd(HealthCheck? maintenance)
+    {
+        if (maintenance is null || !DrainTexts.IsDrain(maintenance.Notes))
+        {
+            return "When the work is done, run `praetor maint -disable` on the node";
+        }
+
+        var instance = maintenance.ServiceID.Length > 0 ? $" -service {ShellWord.Quote(maintenance.ServiceID)}" : "";
+        return $"When the work is done, run `praetor drain -end{instance}` on the node";
     }
 
     // Maintenance has its reason in the notes.

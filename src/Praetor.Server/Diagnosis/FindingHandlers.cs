@@ -90,6 +90,8 @@ internal sealed class FindingHandlers(
             .. CallFindings.CheckIdleMesh(registered, traffic, now),
             .. SigningFindings.Examine(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
             .. Worst(LossesFor(permissions, view, events)),
+            .. Worst(FlappingChecks.In(events, now, it => FindReadableCheck(it, view, permissions))),
+            .. isOperator ? VoterZones.Examine(ListVoterLocalities(view)) : [],
             .. replication.List(permissions),
             .. ProxyVersionFindings.Examine(registered),
         ];
@@ -116,6 +118,23 @@ internal sealed class FindingHandlers(
             { Kind: ServiceKinds.ConnectProxy } => proxy.Service == registered.Proxy.DestinationServiceName,
             _ => proxy.Service == registered.Service,
         };
+
+    private static HealthCheck? FindReadableCheck(JournalEvent change, StateView view, Authorizer permissions) =>
+        permissions.CanReadNode(change.Node)
+        && (change.Service.Length == 0 || permissions.CanReadService(change.Service))
+            ? view.FindCheck(change.Node, change.Name.ToString(), peer: "")
+            : null;
+
+    private List<Locality?> ListVoterLocalities(StateView view)
+    {
+        var nodes = view.CheckServiceNodes(null, ServiceKey.Local(CatalogFindings.ServersService)).Value;
+        return
+        [
+            .. raft
+                .View.Configuration.Servers.Where(static it => it.Suffrage == Suffrage.Voter)
+                .Select(voter => nodes.FirstOrDefault(it => it.Node?.ID == voter.Id.Value)?.Node?.Locality),
+        ];
+    }
 
     private static IEnumerable<ConfigEntry> ListRoutes(StateView view) =>
         view.ConfigEntries(null, ConfigEntryKinds.HttpRoute)

@@ -10,7 +10,7 @@ namespace Praetor.Server.Diagnosis;
 /// <summary>
 /// Finds in the journal the nodes that have left, and have not returned. A client agent leaves whenever it stops, so a
 /// host that fails to restart looks like a retired host, and gets only a note. A node from <c>join</c> is retired by
-/// revoking it, so its absence is a warning until then. Pure.
+/// revoking it, so its absence is a warning until then, unless it has left in maintenance mode. Pure.
 /// </summary>
 internal static class LeftNodes
 {
@@ -41,6 +41,11 @@ internal static class LeftNodes
         var removed = events
             .Where(static it => it is { Kind: JournalKinds.Service, Action: "deleted" })
             .ToLookup(static it => (it.Index, it.Node), static it => it.Service);
+        var inMaintenance = events
+            .Where(static it => it is { Kind: JournalKinds.Check, Action: "deleted", Service: "" })
+            .Where(static it => HealthStatus.IsMaintenanceCheck(it.Name.ToString()))
+            .Select(static it => (it.Index, it.Node))
+            .ToHashSet();
         var latest = events
             .Reverse()
             .Where(static it =>
@@ -55,8 +60,19 @@ internal static class LeftNodes
             let isClient = !all.Contains(CatalogFindings.ServersService, StringComparer.Ordinal)
             let isOverdue = isClient && absence > RestartTimeMax && isAdmitted(it.Node)
             where isOverdue || services.Count > 0
-            select Report(it, services, isOverdue);
+            select inMaintenance.Contains((it.Index, it.Node))
+                ? ReportDrained(it, services)
+                : Report(it, services, isOverdue);
     }
+
+    private static Finding ReportDrained(JournalEvent departure, List<string> services) =>
+        Report(departure, services, isOverdue: false) with
+        {
+            Problem = $"The node {departure.Node} left in maintenance mode at {Losses.FormatTime(departure)}",
+            Remedy =
+                "When the work is done and the node is back, run `praetor drain -end` or `praetor maint -disable` on it. "
+                + $"If you have retired the node, run: praetor status -dismiss {ShellWord.Quote(departure.Node)}",
+        };
 
     private static Finding Report(JournalEvent departure, List<string> services, bool isOverdue)
     {

@@ -56,6 +56,28 @@ public sealed class ClusterFindingsTests
         Assert.StartsWith("2 of 3", findings[^1].Problem, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Stopped_client_in_maintenance_mode_gets_no_advice_to_start_it()
+    {
+        var status = Cluster(3, static (it, _) => it);
+        var drained = new AgentStatus { Node = "drained", Failure = "failed in gossip" };
+        status = status with { Agents = [.. status.Agents ?? [], drained, drained with { Node = "crashed" }] };
+        Finding[] surveyed =
+        [
+            new()
+            {
+                Severity = Finding.Note,
+                Kind = FindingKinds.Maintenance,
+                Node = "drained",
+            },
+        ];
+
+        var findings = ClusterFindings.With(status, surveyed, isOwnTokenUnknown: false).Findings ?? [];
+
+        Assert.Equal(["agent-down", "maintenance"], findings.Select(static it => it.Kind));
+        Assert.EndsWith(": crashed", findings[0].Problem, StringComparison.Ordinal);
+    }
+
     /// <summary>Bug: the status was healthy while every server logged "blocked by ACLs".</summary>
     [Fact]
     public void Server_without_a_working_agent_token_is_named()
