@@ -36,6 +36,12 @@ public static class MachineMethods
         MachineGossipKeys
     >("Machine.GossipKeys", MethodTraits.Read);
 
+    /// <summary>Makes the leader open a connection to a node that has just joined, to test the network.</summary>
+    public static readonly RpcMethod<DialBackRequest, EmptyReply> DialBack = Family.Add<DialBackRequest, EmptyReply>(
+        "Machine.DialBack",
+        MethodTraits.Read
+    );
+
     /// <summary>Whether the method belongs to this class.</summary>
     public static bool Has(RpcMethod method) => Family.Methods.Contains(method);
 }

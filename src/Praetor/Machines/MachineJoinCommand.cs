@@ -42,7 +42,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
             because other users of this machine can read the arguments of a command.
 
             If you pass IP addresses, the command contacts them instead of the servers
-            that the token lists.
+            that the token lists. It warns if the servers cannot reach this machine.
 
             If this machine has joined already, the command only starts the agent if
             necessary. With -repair, it also asks the servers whether the node needs a new
@@ -64,7 +64,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
         files = files with { ServerPort = ChooseServerPort(token, present) };
         var servers = ListServers(arguments, token, files.ServerPort ?? present.Ports.Server);
         await files.RehearseAsync(token, present.Node.Domain);
-        var (admission, caCertificates) = await RequestAsync(
+        var (admission, caCertificates, server) = await RequestAsync(
             context,
             token,
             servers,
@@ -76,6 +76,10 @@ internal sealed class MachineJoinCommand : SetUpCommand
         context.Output.WriteLine(
             $"{files.Node} is a {MachineTokens.GetRole(token.IsForServers)} of {token.Datacenter}. Its configuration is in {files.ConfigDir}."
         );
+        if (await DialBack.TestAsync(files.Load(), server, admission, caCertificates, cancellationToken) is { } warning)
+        {
+            context.Error.Log(warning);
+        }
     }
 
     /// <summary>Without <c>-repair</c>, no server is asked, so that the join token may have expired.</summary>
@@ -197,7 +201,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
     private static List<IPEndPoint> ListServers(IReadOnlyList<string> arguments, JoinToken token, int port) =>
         [.. (arguments.Count > 1 ? arguments.Skip(1) : token.Servers).Select(it => ParseAddress(it, port))];
 
-    private static Task<(Admission Admission, string CACertificates)> RequestAsync(
+    private static async Task<(Admission Admission, string CACertificates, IPEndPoint Server)> RequestAsync(
         CommandContext context,
         JoinToken token,
         List<IPEndPoint> servers,
@@ -208,10 +212,17 @@ internal sealed class MachineJoinCommand : SetUpCommand
     {
         // A GUID is a safe nonce, because .NET takes its 122 random bits from the system's cryptographic generator.
         var nonce = Guid.NewGuid().ToString();
-        return QueryServersAsync(
+        var lastAsked = new IPEndPoint(IPAddress.None, 0);
+        var (admission, caCertificates) = await QueryServersAsync(
             servers,
             address =>
-                new PinnedServer(token, address) { Nonce = nonce, Repair = repair }.JoinAsync(node, cancellationToken),
+            {
+                lastAsked = address;
+                return new PinnedServer(token, address) { Nonce = nonce, Repair = repair }.JoinAsync(
+                    node,
+                    cancellationToken
+                );
+            },
             line =>
             {
                 context.Error.WriteLine(line);
@@ -220,6 +231,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
             context.Clock,
             cancellationToken
         );
+        return (admission, caCertificates, lastAsked);
     }
 
     private static IPEndPoint ParseAddress(string text, int port) =>

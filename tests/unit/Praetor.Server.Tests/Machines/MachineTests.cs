@@ -60,6 +60,19 @@ public sealed partial class MachineTests : IAsyncLifetime
         }
     }
 
+    [Fact]
+    public async Task Only_the_agent_token_of_a_joined_node_makes_a_server_dial()
+    {
+        var other = (await JoinAsync(ForClients, "other")).Value;
+        var request = new DialBackRequest { Node = "new", Address = "127.0.0.1:8301" };
+
+        foreach (var token in new[] { other.AgentToken, ForClients, Management, "anonymous", "" })
+        {
+            var result = await _server.TryAsync(MachineMethods.DialBack, request with { Token = token });
+            Assert.StartsWith("Permission denied", result.Error?.Text, StringComparison.Ordinal);
+        }
+    }
+
     /// <summary>Bug: a restore brought back the token of a stolen node, which then fetched the new gossip key.</summary>
     [Fact]
     public async Task Revoked_node_and_join_token_stay_revoked_after_every_restore()
