@@ -315,6 +315,9 @@ public sealed record ServerSeams
     /// </summary>
     public Func<AgentLoad> ReadLoad { get; init; } = static () => AgentLoad.Empty;
 
+    /// <summary>Returns the busiest clients of this server's agent. Thread-safe.</summary>
+    public Func<AgentClients> ReadClients { get; init; } = static () => AgentClients.Empty;
+
     /// <summary>
     /// Whether the agent has finished its search for an existing cluster. The server bootstraps no cluster before that.
     /// Thread-safe.

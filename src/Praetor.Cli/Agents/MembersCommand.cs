@@ -3,6 +3,7 @@ using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.Model.Membership;
 using Praetor.RestClient.Agents;
 
 namespace Praetor.Cli.Agents;
@@ -35,6 +36,7 @@ internal sealed class MembersCommand : ApiCommand
     protected override string Description =>
         """
             Lists the members of the agent's cluster. The exit code is 2 if none match.
+            On a terminal, a last column shows the version of Praetor or Consul.
 
                 $ praetor members -status alive
             """;
@@ -67,7 +69,7 @@ internal sealed class MembersCommand : ApiCommand
                     return ExitCodes.Nothing;
                 }
 
-                _format.Write(context.Output, _detailed.Value ? Detailed(rows) : Standard(rows));
+                _format.Write(context.Output, BuildTable(rows, context.Output.IsTerminal));
                 return rows.Count == 0 ? ExitCodes.Nothing : ExitCodes.Success;
             }
         );
@@ -84,6 +86,20 @@ internal sealed class MembersCommand : ApiCommand
                 .ThenBy(row => row.Segment, StringComparer.Ordinal)
                 .ThenBy(row => row.Name, StringComparer.Ordinal),
         ];
+
+    /// <summary>The column Build shows the Consul version that an agent is compatible with, and scripts read it.</summary>
+    private IReadOnlyList<IReadOnlyList<string>> BuildTable(List<Row> rows, bool isTerminal)
+    {
+        if (_detailed.Value)
+        {
+            return Detailed(rows);
+        }
+
+        var versions = rows.Select(static row => row.Version).Prepend("Version");
+        return isTerminal && !_format.IsJson
+            ? [.. Standard(rows).Zip(versions, static (cells, version) => (string[])[.. cells, version])]
+            : Standard(rows);
+    }
 
     private static IReadOnlyList<IReadOnlyList<string>> Standard(List<Row> rows) =>
         [
@@ -145,6 +161,8 @@ internal sealed class MembersCommand : ApiCommand
             };
 
         public string Build => Tag("build") is { Length: > 0 } build ? build.Split(':')[0] : "< 0.3";
+
+        public string Version => member.Tags is { } tags ? MemberVersion.Describe(tags) : "";
 
         public string Partition => Tag("ap") is { Length: > 0 } partition ? partition : "default";
 

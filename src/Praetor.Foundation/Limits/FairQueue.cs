@@ -26,6 +26,8 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     private readonly ExecutionSlots _anonymousSlots = new(Math.Max(1, processors / 4));
     private readonly ExecutionSlots _handshakeSlots = new(Math.Max(1, processors / 2));
 
+    private long _agedAt = time.GetTimestamp();
+
     // A client is removed when it has been idle for a while, so connections and tokens bound the size.
 #pragma warning disable RS0030 // The simulations have no ports, and so no fair queue.
     private readonly ConcurrentDictionary<ClientId, QueueClient> _clients = new();
@@ -78,8 +80,12 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
             Recognize = recognize,
         };
 
-    public QueueClient GetClient(string token, IPAddress? address) =>
-        GetClient(Identify?.Invoke(token, address) ?? ClientId.FromAddress(address));
+    public QueueClient GetClient(string token, IPAddress? address)
+    {
+        var client = GetClient(Identify?.Invoke(token, address) ?? ClientId.FromAddress(address));
+        client.LastAddress = address;
+        return client;
+    }
 
     public QueueClient GetClient(ClientId id) =>
         _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.ChooseSlots(key.Level)), this);
@@ -124,13 +130,16 @@ public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider
     }
 
     /// <summary>
-    /// Halves the processor time that each client is remembered for, and forgets idle clients. Call it periodically.
+    /// Completes a period: records what each client has used, halves the processor time that it is remembered for, and
+    /// forgets idle clients. One loop calls it periodically.
     /// </summary>
     public void Age()
     {
+        var period = time.GetElapsedTime(_agedAt);
+        _agedAt = time.GetTimestamp();
         foreach (var client in Clients)
         {
-            if (!client.Age())
+            if (!client.Age(period))
             {
                 _clients.TryRemove(client.Id, out _);
             }

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
@@ -11,6 +13,11 @@ public sealed class QueueClient
     private readonly FairQueue _queue;
     private readonly ExecutionSlots _slots;
     private long _processorTicks;
+    private long _requests;
+
+    // The part of the processor time that comes from earlier periods.
+    private TimeSpan _carriedTime;
+    private volatile ClientUse _lastPeriod = ClientUse.None;
 
     // Guards the lists, which have an action for each open request that closes the request.
     private readonly Lock _gate = new();
@@ -38,6 +45,12 @@ public sealed class QueueClient
 
     /// <summary>How long the client has occupied slots lately. <see cref="FairQueue.Age"/> lets it decay.</summary>
     public TimeSpan ProcessorTime => new(Volatile.Read(ref _processorTicks));
+
+    /// <summary>What the client has used between the last two calls of <see cref="FairQueue.Age"/>.</summary>
+    public ClientUse LastPeriod => _lastPeriod;
+
+    /// <summary>Where the client's last request came from. Null for a Unix socket, and if it is not known.</summary>
+    public IPAddress? LastAddress { get; internal set; }
 
     /// <summary>How many blocking queries, streams and other slow requests the client has open.</summary>
     public int OpenCount => _open.Count + _lockQueries.Count;
@@ -74,6 +87,7 @@ public sealed class QueueClient
     /// <returns>Why the request is rejected. If null, the caller must call <see cref="RunAsync"/> at once.</returns>
     public ValueTask<RejectionReason?> AdmitAsync(RequestKind kind)
     {
+        Interlocked.Increment(ref _requests);
         if (_queue.Pressure.Sheds(this, kind))
         {
             return new(Reject(RejectionReason.MemoryPressure));
@@ -129,11 +143,17 @@ public sealed class QueueClient
         kind.IsOrdinaryRead && !IsAnonymous ? _queue.ReadSlots : _slots;
 
     /// <returns>Whether the client is still active.</returns>
-    internal bool Age()
+    internal bool Age(TimeSpan period)
     {
-        Charge(-ProcessorTime / 2);
+        var (requests, used) = (Interlocked.Exchange(ref _requests, 0), ProcessorTime);
+        _lastPeriod =
+            period > TimeSpan.Zero
+                ? new(requests / period.TotalSeconds, (used - _carriedTime) / period)
+                : ClientUse.None;
+        _carriedTime = used - used / 2;
+        Charge(-used / 2);
         var isWaiting = _slots.RejectOverdue(this) | _queue.ReadSlots.RejectOverdue(this);
-        return isWaiting || OpenCount > 0 || ProcessorTime > TimeSpan.FromMilliseconds(1);
+        return isWaiting || requests > 0 || OpenCount > 0 || ProcessorTime > TimeSpan.FromMilliseconds(1);
     }
 
     private void Charge(TimeSpan time) => Interlocked.Add(ref _processorTicks, time.Ticks);

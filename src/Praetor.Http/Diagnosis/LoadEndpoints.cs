@@ -9,7 +9,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Diagnosis;
 
 /// <summary>
-/// Serves <c>/v1/praetor/load</c>, which returns the last hour's load samples of this agent or the leader.
+/// Serves <c>/v1/praetor/load</c>, which returns the last hour's load samples of this agent or the leader, and the
+/// clients that cause the load.
 /// </summary>
 internal sealed class LoadEndpoints(ApiAgent agent)
 {
@@ -25,6 +26,10 @@ internal sealed class LoadEndpoints(ApiAgent agent)
             {
                 ConsulPaths = static _ => ["/v1/agent/metrics"],
             },
+            new("GET /v1/praetor/load/clients", Scope.Namespace, "", ClientsAsync)
+            {
+                ConsulPaths = static _ => ["/v1/agent/metrics"],
+            },
         ];
 
     private async ValueTask OwnAsync(ApiExchange exchange)
@@ -32,6 +37,14 @@ internal sealed class LoadEndpoints(ApiAgent agent)
         if (await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
         {
             await exchange.RespondWithJsonAsync(agent.Agent.Telemetry.CopyLoad(agent.Agent.Config.Node));
+        }
+    }
+
+    private async ValueTask ClientsAsync(ApiExchange exchange)
+    {
+        if (await _permissions.MayAsync(exchange, AclResource.Operator, AclAccess.Read, ""))
+        {
+            await exchange.RespondWithJsonListAsync(await agent.Process.ClientsAsync(exchange.Token, exchange.Aborted));
         }
     }
 

@@ -79,4 +79,9 @@ public sealed record ProcessView(
     Action<Utf8JsonWriter> WriteMachine,
     Func<IReadOnlyList<ThreadUse>> Threads,
     Func<LogLevel, bool, LogSubscription> SubscribeToLog
-);
+)
+{
+    /// <summary>Collects the busiest clients of the agent and its servers, with a token.</summary>
+    public Func<string, CancellationToken, Task<IReadOnlyList<AgentClients>>> ClientsAsync { get; init; } =
+        static (_, _) => Task.FromResult<IReadOnlyList<AgentClients>>([]);
+}

@@ -54,6 +54,12 @@ public static class StatusMethods
         MethodTraits.Read
     );
 
+    /// <summary>Returns the busiest clients of one server. Consul lacks this method.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, AgentClients> Clients = Family.Add<
+        DCSpecificRequest,
+        AgentClients
+    >("Praetor.BusyClients", MethodTraits.Read);
+
     /// <summary>Who has read a key or a service at one server. Consul lacks this method.</summary>
     public static readonly RpcMethod<ReaderRequest, ReaderList> Readers = Family.Add<ReaderRequest, ReaderList>(
         "Praetor.Readers",

@@ -28,6 +28,12 @@ public sealed class StatusApi
     public async Task<IReadOnlyList<Finding>> FindingsAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/findings"), cancellationToken)).List<Finding>().Value;
 
+    /// <summary>The busiest clients of the agent and of each server. Only Praetor's agents have them.</summary>
+    public async Task<IReadOnlyList<AgentClients>> ClientsAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/load/clients"), cancellationToken))
+            .List<AgentClients>()
+            .Value;
+
     /// <summary>Stops reporting a lost service or server, by the <see cref="Finding.ID"/>.</summary>
     public async Task DismissAsync(string id, CancellationToken cancellationToken) =>
         (

@@ -28,6 +28,8 @@ internal static class DiagnosisFeature
             core.Methods
         );
         LoadHandler.AddTo(core.Methods, core.Seams.ReadLoad);
+        ClientsHandler.AddTo(core.Methods, core.Seams.ReadClients);
+        new DialBackHandler(core.Store, core.Seams).AddTo(core.Methods);
         new ReadersHandler(core.Seams.Reads, core.Settings).AddTo(core.Methods);
     }
 }

@@ -422,7 +422,16 @@ internal sealed partial class AgentNode : IAsyncDisposable
             static json => MachineReport.Write(json, TimeProvider.System.GetUtcNow()),
             ThreadUses.Read,
             _log.Subscribers.Add
-        );
+        )
+        {
+            ClientsAsync = new ClientSurvey(
+                agent.Pools.Lan,
+                report,
+                role.Queue,
+                role.Remote,
+                TimeProvider.System
+            ).RunAsync,
+        };
 
     private async ValueTask LeaveAndEndAsync()
     {

@@ -111,6 +111,7 @@ internal sealed class ServerRole : IAgentRole
                 ResolveJoinAddresses = joinTargets.ResolveAsync,
                 CAKey = NodeMachine.ReadCAKey(config),
                 ReadLoad = () => meters.CopyLoad(config.Node),
+                ReadClients = () => ClientSurvey.Read(Queue!), // The server gets no request before the queue exists.
             }
         );
         _federation = GatewayFederation.Install(config, _server.Gateways, _outgoing.Dialer, pools.Wan, tls, loggers);

@@ -21,7 +21,8 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
         TimeProvider? clock = null,
         bool isErrorTerminal = false,
         bool syncFails = false,
-        Action? onSignalsCaught = null
+        Action? onSignalsCaught = null,
+        bool isOutputTerminal = false
     )
     {
         using var output = new MemoryStream();
@@ -30,7 +31,7 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
         using var agent = new FakeAgent(script ?? []);
         var context = new CommandContext
         {
-            Output = new CommandOutput(output),
+            Output = new CommandOutput(output) { IsTerminal = isOutputTerminal },
             Error = new CommandOutput(error) { IsTerminal = isErrorTerminal },
             Input = stdin,
             Environment = name => environment?.GetValueOrDefault(name),

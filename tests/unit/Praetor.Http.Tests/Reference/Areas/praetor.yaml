@@ -71,6 +71,16 @@ operations:
     responses:
       200: AgentLoad; The samples.
 
+  - id: listBusyClients
+    call: GET /v1/praetor/load/clients
+    summary: List the busiest clients
+    description: >-
+      Returns the 20 busiest clients of this agent and of each server. A forwarded request counts at each agent on its
+      path.
+    permission: "`operator:read`."
+    responses:
+      200: list of AgentClients; This agent, and then the servers.
+
   - id: streamChanges
     call: GET /v1/praetor/watch
     summary: Stream changes
@@ -245,6 +255,28 @@ operations:
     responses:
       200: list of DirEntry; The KV entries, without their values.
 
+  - id: getDrain
+    call: GET /v1/praetor/drain
+    summary: Read the progress of a drain
+    description: Returns the maintenance mode and the open requests of a service instance of this agent, or of its node.
+    permission: "`service:write` for an instance, or `node:write` for the node."
+    parameters:
+      service: string; The ID of the instance. The default is the whole node.
+    responses:
+      200: DrainState; The progress.
+
+  - id: runDrainChecks
+    call: PUT /v1/praetor/drain/checks
+    summary: Run the checks of a drain
+    description: >-
+      Runs the health checks of an instance, its sidecar and its node now, and waits for their results. Each check runs
+      at most once per second. For a TTL check, the last report counts. Alias and maintenance checks are left out.
+    permission: "`service:write` for an instance, or `node:write` for the node."
+    parameters:
+      service: string; The ID of the instance. The default is all instances that are not in their own maintenance mode.
+    responses:
+      200: list of FailingCheck; The checks whose new result or whose status is critical.
+
   - id: sendAgentCommand
     call: PUT /v1/praetor/agent-command
     summary: Change a registration on another node
@@ -253,7 +285,8 @@ operations:
       command.
     permission: >-
       `service:write` and `node:read` to change an instance. `register` also needs `node:write`. Node maintenance
-      needs only `node:write`, and `force-leave` needs `operator:write`.
+      needs only `node:write`, and `force-leave` needs `operator:write`. `drain` needs no `node:read` for an instance
+      that is in the catalog.
     body: AgentCommand
     exampleBody: >-
       {"Action": "set-weights", "Node": "node-1", "ServiceID": "web-1", "ServiceName": "web", "Weights": {"Passing":
