@@ -36,12 +36,12 @@ internal readonly record struct Thresholds(int? Successes, int? Failures)
         var successes = flags.AddInteger(
             "success-before-passing",
             0,
-            "How many runs in a row must succeed before a failing check passes again."
+            "How many runs in a row must succeed before a failing check passes again. The default for a new service is 1."
         );
         var failures = flags.AddInteger(
             "failures-before-critical",
             0,
-            "How many runs in a row must fail before the check is critical."
+            "How many runs in a row must fail before the check is critical. The default for a new service is 1."
         );
         return () => new(Read(successes), Read(failures));
     }
