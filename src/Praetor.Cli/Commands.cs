@@ -5,6 +5,7 @@ using Praetor.Cli.ConfigEntries;
 using Praetor.Cli.Connect;
 using Praetor.Cli.Debugging;
 using Praetor.Cli.Diagnosis;
+using Praetor.Cli.Drains;
 using Praetor.Cli.Exec;
 using Praetor.Cli.Gateways;
 using Praetor.Cli.Intentions;
@@ -57,6 +58,7 @@ public static class Commands
             .. TlsCommands.All(Group),
             .. TroubleshootCommands.All(Group),
             new("debug", "Collects an agent's logs, metrics and profiles", () => new DebugCommand()),
+            new("drain", "Takes an instance or a node out of service safely", () => new DrainCommand()),
             new("event", "Fires an event", () => new EventCommand()),
             new("exec", "Runs a command on other nodes", () => new ExecCommand()),
             new("force-leave", "Forces a failed member to leave", () => new ForceLeaveCommand()),
@@ -84,6 +86,7 @@ public static class Commands
             Group("session", "Shows sessions", "Shows sessions. Clients use sessions to hold locks in the KV store."),
             new("session list", "Lists the sessions", () => new SessionListCommand()),
             new("status", "Checks a cluster for problems and suggests remedies", () => new StatusCommand()),
+            new("top", "Lists the clients that cause the most load", () => new TopCommand()),
             new("version", "Shows the version", () => new VersionCommand()),
             new("watch", "Runs a command when watched data changes", () => new WatchCommand()),
         ]);

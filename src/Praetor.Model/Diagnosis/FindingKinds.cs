@@ -37,6 +37,7 @@ public static class FindingKinds
     public const string Versions = "versions";
     public const string TwoClusters = "two-clusters";
     public const string ServerFaulty = "server-faulty";
+    public const string ZoneMajority = "zone-majority";
 
     // Services, nodes and calls.
     public const string CASigning = "ca-signing";
@@ -68,6 +69,7 @@ public static class FindingKinds
     public const string CallsUnknown = "calls-unknown";
     public const string ServiceDegraded = "service-degraded";
     public const string SidecarsDegraded = "sidecars-degraded";
+    public const string CheckFlapping = "check-flapping";
     public const string NodeWarns = "node-warns";
     public const string Maintenance = "maintenance";
     public const string ProxyVersion = "proxy-version";

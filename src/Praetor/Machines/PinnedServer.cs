@@ -72,7 +72,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         LinkTo(datacenter, address, trust: null, static _ => { })
             .CallAsync(MachineMethods.CACertificates, new(), cancellationToken);
 
-    private static FirstCallLink LinkTo(
+    internal static FirstCallLink LinkTo(
         string datacenter,
         IPEndPoint address,
         CertificateTrust? trust,
