@@ -11,7 +11,7 @@ namespace Praetor.Cli.ConfigEntries;
 /// <summary>A config entry that a file defines.</summary>
 /// <param name="Json">The request body for the agent.</param>
 /// <param name="Warning">A consequence of the entry that its author may not expect; null if there is none.</param>
-internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, string? Warning)
+public sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, string? Warning)
 {
     private const string Permissive = "permissive";
 

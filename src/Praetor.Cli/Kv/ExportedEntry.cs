@@ -13,7 +13,7 @@ namespace Praetor.Cli.Kv;
 /// </summary>
 /// <param name="Flags">The entry's application-defined flags.</param>
 /// <param name="Value">The value, in base64.</param>
-internal sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, GoTime? ExpiresAt = null)
+public sealed record ExportedEntry(ByteString Key, ulong Flags, string Value, GoTime? ExpiresAt = null)
 {
     private const string GoType = "impexp.Entry";
 

@@ -4,7 +4,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Output;
 
 /// <summary>Shows the progress of a slow command in one line on standard error, if that is a terminal.</summary>
-internal static class ProgressLine
+public static class ProgressLine
 {
     // Also the time before the first line, so that a quick command shows none.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);

@@ -5,7 +5,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Cli.Running;
 
 /// <summary>Prepares a user's JSON for the decoders of request bodies, which ignore everything after the first value.</summary>
-internal static class JsonDocuments
+public static class JsonDocuments
 {
     private static readonly RepeatedKeys Repeated = new(isMerged: static _ => false, isCollected: static _ => false);
 

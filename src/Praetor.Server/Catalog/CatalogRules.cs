@@ -10,7 +10,7 @@ namespace Praetor.Server.Catalog;
 /// Validates nodes, services and checks before they are proposed, and fills in defaults. The same rules apply to
 /// <c>Catalog.Register</c>, transactions and the leader's own writes. The error texts are Consul's.
 /// </summary>
-internal static class CatalogRules
+public static class CatalogRules
 {
     /// <summary>
     /// Only a peering stream may write imported records, because this cluster's ACL rules do not refer to a peer's

@@ -11,7 +11,7 @@ namespace Praetor.Server.PreparedQueries;
 /// Validates a prepared query before it is proposed. The error texts are Consul's, except for sameness groups and the
 /// target limit.
 /// </summary>
-internal static class QueryRules
+public static class QueryRules
 {
     /// <summary>The placeholder for a token secret that the caller may not see.</summary>
     public const string HiddenToken = AclToken.HiddenSecret;

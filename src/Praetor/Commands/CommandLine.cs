@@ -1,3 +1,4 @@
+using Praetor.Apply;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
@@ -25,12 +26,19 @@ internal static class CommandLine
     public static CommandTable CreateTable() =>
         Cli.Commands.With([
             new CommandEntry("agent", "Runs an agent", () => new AgentCommand()),
+            new CommandEntry("apply", "Makes the cluster match a directory", () => new ApplyCommand()),
             new CommandEntry(
                 "connect proxy",
                 "Runs the built-in proxy as a sidecar or gateway",
                 () => new ProxyCommand()
             ),
             new CommandEntry("demo", "Runs a local demo cluster with a sample application", () => new DemoCommand()),
+            new CommandEntry("diff", "Compares a directory with the cluster", () => new DiffCommand()),
+            new CommandEntry(
+                "export",
+                "Writes the cluster's configuration into a directory",
+                () => new ExportCommand()
+            ),
             new CommandEntry("init", "Sets up the first server of a secure cluster", () => new InitCommand()),
             new CommandEntry("machine join", "Sets up this machine with a join token", () => new MachineJoinCommand()),
             new CommandEntry(

@@ -8,7 +8,7 @@ namespace Praetor.Server.Acl.Objects;
 /// Checks the identities and templated policies of a token or role, and merges duplicates. The error texts are
 /// Consul's.
 /// </summary>
-internal static class IdentityValidation
+public static class IdentityValidation
 {
     private const string InvalidName =
         "has an invalid name. Only lowercase alphanumeric characters, '-' and '_' are allowed";

@@ -1,0 +1,2 @@
+datacenter = "dc1"
+covers     = ["config/service-defaults/orders", "config/service-intentions/orders", "kv/shop/Prices/"]

@@ -1,0 +1,5 @@
+Kind = "service-intentions"
+Name = "orders"
+Sources = [
+  { Name = "storefront", Action = "allow" },
+]
