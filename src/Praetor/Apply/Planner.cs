@@ -1,5 +1,6 @@
 using Praetor.Apply.Types;
 using Praetor.Cli.Running;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Apply;
 
@@ -70,6 +71,15 @@ internal sealed class Planner(ClusterState state)
         if (item.Type.Validate(item, change.Stored) is { } fault)
         {
             _problems.AddError(item.File, Secrets.Redact(fault, item));
+        }
+
+        // The limit is a setting of the agent, which a token may be unable to read.
+        if (item.Value.Length > SizeLimits.Requests.KvValueBytes)
+        {
+            _problems.AddWarning(
+                item.File,
+                "the value is larger than 512 KiB. The agent rejects it unless kv_max_value_size is higher"
+            );
         }
 
         if (item.Entry is { } entry && state.MissingKinds.Contains(entry.Kind))

@@ -16,11 +16,7 @@ internal sealed class AuthMethodType() : ObjectType("auth-methods")
 
     public override ManagedObject Parse(string name, string text, bool isHcl)
     {
-        var body = JsonBodies.Parse(JsonBodies.ToObjectBytes(text)).AsObject();
-        var key = body.Select(static it => it.Key).FirstOrDefault(static it => NameCase.Same(it, Rules)) ?? Rules;
-        body.Remove(key, out var list);
-        var rules = list is null ? null : GoJson.DecodeList<AclBindingRule>(JsonBodies.Encode(list), Rules);
-        var method = GoJson.Decode<AclAuthMethod>(JsonBodies.Encode(body));
+        var (method, rules) = SplitFile(text);
         return rules?.Any(it => it.AuthMethod.Length > 0 && it.AuthMethod != name) == true
             ? throw new JsonFormatException("a binding rule names another auth method. Remove its field AuthMethod")
             : Create(method with { Name = RequireName(name, method.Name) }, rules ?? []);
@@ -78,6 +74,23 @@ internal sealed class AuthMethodType() : ObjectType("auth-methods")
 
         await WriteRulesAsync(api, name, [.. (item.Body?[Rules]).ListObjects()]);
         return null;
+    }
+
+    private static (AclAuthMethod Method, IReadOnlyList<AclBindingRule>? Rules) SplitFile(string text)
+    {
+        try
+        {
+            var body = JsonBodies.Parse(JsonBodies.ToObjectBytes(text)).AsObject();
+            var key = body.Select(static it => it.Key).FirstOrDefault(static it => NameCase.Same(it, Rules)) ?? Rules;
+            body.Remove(key, out var list);
+            var rules = list is null ? null : GoJson.DecodeList<AclBindingRule>(JsonBodies.Encode(list), Rules);
+            return (GoJson.Decode<AclAuthMethod>(JsonBodies.Encode(body)), rules);
+        }
+        catch (InvalidOperationException invalid)
+        {
+            // .NET reports an escape for half of a surrogate pair in this way.
+            throw new JsonFormatException(invalid.Message);
+        }
     }
 
     /// <summary>Adds the new rules before it deletes the old ones, so that logins keep working.</summary>

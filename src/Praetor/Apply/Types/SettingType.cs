@@ -16,6 +16,8 @@ internal sealed class SettingType() : ObjectType("settings")
     private const string Journal = "journal";
     private const string Checks = "external-checks";
 
+    private static readonly string[] Names = [Backups, Journal, Checks];
+
     public override ManagedObject Parse(string name, string text, bool isHcl) =>
         name switch
         {
@@ -30,7 +32,7 @@ internal sealed class SettingType() : ObjectType("settings")
 
     public override async Task ReadAsync(ClusterApi api, ClusterState state)
     {
-        foreach (var name in new[] { Backups, Journal, Checks }.Where(it => state.Covers.Includes(new(this, it))))
+        foreach (var name in Names.Where(it => state.Covers.Includes(new(this, it))))
         {
             var response = await api.SendAsync(ClusterApi.Read(GetPath(name)));
             if (response.Status == HttpStatusCode.NotFound)
