@@ -19,6 +19,9 @@ namespace Praetor.Apply.Types;
 /// <summary>Config entries. Files and responses pass through the same parser and the servers' normalization.</summary>
 internal sealed class ConfigType() : ObjectType("config")
 {
+    // The status of a gateway settles after a few updates. The run fails if it does not.
+    private const int AttemptsMax = 10;
+
     public override bool AcceptsHcl => true;
 
     public static ConfigEntry GetEntry(ManagedObject item) =>
@@ -111,16 +114,41 @@ internal sealed class ConfigType() : ObjectType("config")
     public override async Task<string?> WriteAsync(ClusterApi api, Step step)
     {
         var change = step.Changes[0];
-        var request = change.IsDeletion
-            ? new ApiRequest(HttpMethod.Delete, GetPath(change.Subject))
-            : ApiRequest.Put("/v1/config", JsonBodies.Encode(ToBody(change.Subject)));
-        var index = change.Stored?.Index ?? 0;
-        var response = await api.SendAsync(request.With("cas", index.ToString(CultureInfo.InvariantCulture)));
-        return response.SaysTrue()
-            ? response.Warning
-            : throw new ApiException(
-                "someone else has changed it since this run read it. Review that change with \"praetor diff\""
-            );
+        var index = (ulong?)(change.Stored?.Index ?? 0);
+        for (var attempt = 0; attempt < AttemptsMax && index is { } expected; attempt++)
+        {
+            var request = change.IsDeletion
+                ? new ApiRequest(HttpMethod.Delete, GetPath(change.Subject))
+                : ApiRequest.Put("/v1/config", JsonBodies.Encode(ToBody(change.Subject)));
+            var response = await api.SendAsync(request.With("cas", expected.ToString(CultureInfo.InvariantCulture)));
+            if (response.SaysTrue())
+            {
+                return response.Warning;
+            }
+
+            index = change.Stored is { } stored ? await FindIndexIfUnchangedAsync(api, stored) : null;
+        }
+
+        throw new ApiException(
+            "someone else has changed it since this run read it. Review that change with \"praetor diff\""
+        );
+    }
+
+    /// <summary>The leader advances the index of a gateway or route when it updates the status. That is no conflict.</summary>
+    private async Task<ulong?> FindIndexIfUnchangedAsync(ClusterApi api, ManagedObject stored)
+    {
+        var response = await api.SendAsync(ClusterApi.Read(GetPath(stored)));
+        try
+        {
+            return response.Status == HttpStatusCode.OK && IsSame(stored, Decode(GetEntry(stored).Kind, response.Body))
+                ? JsonBodies.Parse(response.Body)["ModifyIndex"]?.GetValue<ulong>()
+                : null;
+        }
+        catch (JsonFormatException)
+        {
+            // The config entry was decodable before, so it has changed.
+            return null;
+        }
     }
 
     private static string GetPath(ManagedObject item) =>

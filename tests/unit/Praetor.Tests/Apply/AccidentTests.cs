@@ -173,6 +173,33 @@ public sealed class AccidentTests
         Assert.Contains("grpc", await cluster.CallAsync("GET", read), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_new_index_with_the_same_content_is_no_conflict()
+    {
+        await using var cluster = await TestCluster.StartAsync();
+        using var checkout = new Checkout("config/").With("config/d.hcl", Defaults("web", "tcp"));
+        await checkout.ConvergeAsync(cluster);
+        var sent = 0;
+        checkout.With("config/d.hcl", Defaults("web", "http")).Intercept = async request =>
+        {
+            if (request.Method == HttpMethod.Put && sent++ == 0)
+            {
+                await cluster.CallAsync("PUT", "/v1/config", """{"Kind":"service-defaults","Name":"web"}""");
+                await cluster.CallAsync(
+                    "PUT",
+                    "/v1/config",
+                    """{"Kind":"service-defaults","Name":"web","Protocol":"tcp"}"""
+                );
+            }
+
+            return null;
+        };
+
+        await checkout.ConvergeAsync(cluster);
+
+        Assert.Equal(2, sent);
+    }
+
     /// <summary>Each run may send only one write, so the runs stop after every step, even within an auth method.</summary>
     [Fact]
     public async Task Runs_that_stop_after_each_write_reach_the_state_of_an_undisturbed_run()
