@@ -19,8 +19,16 @@ public sealed record AuditConfig
     /// <summary>Whether a server also logs the calls on its port.</summary>
     public bool IncludesRpc { get; init; }
 
+    /// <summary>Whether a server also logs the events of its journal.</summary>
+    public bool IncludesJournal { get; init; }
+
     internal static AuditConfig Read(ConfigReader read, List<ConfigProblem> problems, List<string> warnings)
     {
+        if (read.Get(AuditKeys.JournalEnabled) && (!read.Get(AuditKeys.Enabled) || read.Get(JournalKeys.SizeMax) == 0))
+        {
+            warnings.Add("audit.journal_enabled has no effect without audit.enabled, or with journal.max_size_mb = 0");
+        }
+
         if (!read.Get(AuditKeys.Enabled))
         {
             return new AuditConfig();
@@ -47,6 +55,7 @@ public sealed record AuditConfig
             Sinks = [.. sinks.Select(block => block.Value with { Name = block.Key })],
             Filters = [.. Blocks<AuditFilter>(AuditKeys.Filters, filter => filter.Fault()).Values],
             IncludesRpc = read.Get(AuditKeys.RpcEnabled),
+            IncludesJournal = read.Get(AuditKeys.JournalEnabled),
         };
 
         // A later file replaces a block with the same label.

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Audit;
 
 /// <summary>The start or the end of a request in the audit log. The creator must remove all secrets.</summary>
-public sealed record AuditEvent
+public sealed record AuditEvent : AuditEntry
 {
     public const string Http = "HTTPEvent";
     public const string Rpc = "RPCEvent";

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Praetor.Acl.Authorizer;
+using Praetor.Model.Journal;
 
 namespace Praetor.Agent.Audit;
 
@@ -37,6 +38,21 @@ internal static class AuditJson
                 }
             }
         );
+
+    public static void WriteChange(IBufferWriter<byte> lines, DateTimeOffset at, JournalEvent change) =>
+        WriteLine(
+            lines,
+            at,
+            "JournalEvent",
+            json =>
+            {
+                json.WritePropertyName("event");
+                change.WriteJson(json);
+            }
+        );
+
+    public static void WriteGap(IBufferWriter<byte> lines, DateTimeOffset at, ulong lastIndex) =>
+        WriteLine(lines, at, "JournalGap", json => json.WriteNumber("last_index", lastIndex));
 
     public static void WriteDropped(IBufferWriter<byte> lines, DateTimeOffset at, long count) =>
         WriteLine(lines, at, "DroppedEvents", json => json.WriteNumber("count", count));

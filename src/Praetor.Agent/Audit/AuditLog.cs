@@ -16,11 +16,27 @@ public sealed class AuditLog(
 
     public void Add(AuditEvent audited)
     {
-        if (filters.Any(filter => Excludes(filter, audited)))
+        if (!filters.Any(filter => Excludes(filter, audited)))
         {
-            return;
+            AddUnfiltered(audited);
         }
+    }
 
+    /// <summary>Whether a producer that can wait should add an entry. One stalled sink must not hold back the others.</summary>
+    public bool HasRoom() => sinks.Any(static it => it.HasRoom);
+
+    /// <summary>Counts the events that the journal has dropped before they could be added.</summary>
+    public void ReportDroppedChanges(long count)
+    {
+        foreach (var sink in sinks)
+        {
+            sink.Drop(count, "the journal dropped events before the sink could take them");
+        }
+    }
+
+    /// <summary>The filters select requests, so they do not apply to the journal.</summary>
+    public void AddUnfiltered(AuditEntry audited)
+    {
         var now = time.GetUtcNow();
         foreach (var sink in sinks)
         {

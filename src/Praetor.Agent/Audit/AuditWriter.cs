@@ -32,15 +32,18 @@ public sealed partial class AuditWriter(
     private static readonly TimeSpan CallerWaitMax = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan QueueCheckInterval = TimeSpan.FromMilliseconds(50);
 
-    private readonly Channel<(DateTimeOffset At, AuditEvent Event)> _queue = Channel.CreateBounded<(
+    private readonly Channel<(DateTimeOffset At, AuditEntry Entry)> _queue = Channel.CreateBounded<(
         DateTimeOffset,
-        AuditEvent
+        AuditEntry
     )>(QueueMax);
     private readonly ArrayBufferWriter<byte> _lines = new();
     private long _dropped;
     private bool _hasFailed;
 
     private readonly RateLimitedLog _reports = new(time, TimeSpan.FromMinutes(1));
+
+    /// <summary>The journal's events use only a quarter of the queue, because the events of requests cannot wait.</summary>
+    internal bool HasRoom => _queue.Reader.Count < QueueMax / 4;
 
     /// <summary>Writes events until the agent stops, and then drains the queue. May block its thread.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -52,12 +55,23 @@ public sealed partial class AuditWriter(
             var count = 0;
             for (; _lines.WrittenCount < BatchBytes && _queue.Reader.TryRead(out var next); count++)
             {
-                AuditJson.WriteEvent(
-                    _lines,
-                    next.At,
-                    next.Event,
-                    await ResolveCallerAsync(next.At, next.Event, stopping)
-                );
+                switch (next.Entry)
+                {
+                    case AuditEvent request:
+                        AuditJson.WriteEvent(
+                            _lines,
+                            next.At,
+                            request,
+                            await ResolveCallerAsync(next.At, request, stopping)
+                        );
+                        break;
+                    case AuditedChange change:
+                        AuditJson.WriteChange(_lines, next.At, change.Event);
+                        break;
+                    case AuditedGap gap:
+                        AuditJson.WriteGap(_lines, next.At, gap.LastIndex);
+                        break;
+                }
             }
 
             WriteBatch(count);
@@ -75,7 +89,7 @@ public sealed partial class AuditWriter(
             "the agent stopped while a write was blocked"
         );
 
-    internal void Add(DateTimeOffset at, AuditEvent audited)
+    internal void Add(DateTimeOffset at, AuditEntry audited)
     {
         if (!_queue.Writer.TryWrite((at, audited)))
         {
@@ -135,7 +149,7 @@ public sealed partial class AuditWriter(
         }
     }
 
-    private void Drop(long count, string reason)
+    internal void Drop(long count, string reason)
     {
         var total = Interlocked.Add(ref _dropped, count);
         if (_reports.IsDue(out _))

@@ -79,9 +79,17 @@ internal abstract class EventListingCommand : ApiCommand
             it.Name.ToString(),
             it.Node,
             it is { Kind: JournalKinds.Check, Status.Length: > 0 } ? it.Status : it.Action,
-            it.Author.Length > 0 ? it.Author : it.AccessorID,
+            FormatAuthor(it),
             it is { Kind: JournalKinds.Key, HasValues: true } ? "values kept" : it.Detail,
         ];
+
+    private static string FormatAuthor(JournalEvent it) =>
+        it switch
+        {
+            { Subject: not "" } => $"{it.Subject} via {it.AuthMethod}",
+            { Author: not "" } => it.Author,
+            _ => it.AccessorID,
+        };
 
     private static string FormatTime(GoTime time) => new GoTime(time.Seconds, 0, GoTime.Utc).ToString();
 }

@@ -23,6 +23,14 @@ internal static class AuditKeys
         .ServerOnly()
         .HasEffect();
 
+    public static readonly ConfigKey<bool> JournalEnabled = Keys.Bool(
+            "audit.journal_enabled",
+            false,
+            "Also records each event of a server's change history in the audit log, without values."
+        )
+        .ServerOnly()
+        .HasEffect();
+
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> Sinks = Keys.OpaqueList(
             "audit.sink",
             "Named blocks that each define an audit log file. Their fields are path, mode, rotate_duration, "

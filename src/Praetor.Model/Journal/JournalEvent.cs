@@ -62,11 +62,24 @@ public sealed partial record JournalEvent
     public string AccessorID { get; init; } = "";
 
     /// <summary>
-    /// The current description of the token in <c>AccessorID</c>. Reading this field needs <c>acl:read</c>.
+    /// The description that the token in <c>AccessorID</c> had at that time. Reading this field needs <c>acl:read</c>.
     /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public string Author { get; init; } = "";
+
+    /// <summary>The auth method, if the author got its token from a login. Reading this field needs <c>acl:read</c>.</summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public string AuthMethod { get; init; } = "";
+
+    /// <summary>
+    /// The identity that the auth method has verified, such as the claim <c>sub</c> of a JWT. Reading this field needs
+    /// <c>acl:read</c>.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public string Subject { get; init; } = "";
 
     /// <summary>Whether the journal has kept the values from before and after the change.</summary>
     [WireField(OmitEmpty = true)]
@@ -97,4 +110,9 @@ public sealed partial record JournalValue
 
     /// <summary>The flags of a KV entry.</summary>
     public ulong Flags { get; init; }
+
+    /// <summary>Whether the KV entry was locked or had an expiry.</summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public bool Temporary { get; init; }
 }

@@ -18,6 +18,7 @@ public static class JournalKinds
     public const string Leader = "leader";
     public const string Snapshot = "snapshot";
     public const string Journal = "journal";
+    public const string Setting = "setting";
 
     public static IReadOnlyList<string> All { get; } =
     [
@@ -36,5 +37,6 @@ public static class JournalKinds
         Leader,
         Snapshot,
         Journal,
+        Setting,
     ];
 }

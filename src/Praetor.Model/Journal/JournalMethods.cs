@@ -12,6 +12,12 @@ public static class JournalMethods
         MethodTraits.Read
     );
 
+    /// <summary>Only servers call this method, after they have installed a snapshot.</summary>
+    public static readonly RpcMethod<JournalCopyRequest, JournalCopyReply> Copy = Family.Add<
+        JournalCopyRequest,
+        JournalCopyReply
+    >("Praetor.JournalCopy", MethodTraits.OperatorRead);
+
     public static readonly RpcMethod<JournalPurgeRequest, EmptyReply> Purge = Family.Add<
         JournalPurgeRequest,
         EmptyReply

@@ -10,6 +10,9 @@ public sealed partial record SavedJournal
     public ulong Index { get; init; }
 
     public IReadOnlyList<SavedEvents>? Queues { get; init; }
+
+    /// <summary>The subjects of the logins whose tokens exist, by accessor ID.</summary>
+    public IReadOnlyDictionary<string, string>? Subjects { get; init; }
 }
 
 /// <summary>The events of one queue, the oldest first.</summary>

@@ -15,7 +15,7 @@ namespace Praetor.Server.Commands;
 /// </remarks>
 internal readonly record struct CommandAuthor(string? AccessorId)
 {
-    /// <summary>For a command that no token caused, such as that of a leader task or a login.</summary>
+    /// <summary>For a command that no token caused, such as that of a leader task.</summary>
     public static CommandAuthor None => default;
 
     /// <summary>
@@ -27,8 +27,17 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// <summary>Whether the token has <c>acl:write</c> or <c>operator:write</c>. Only the quota reads this.</summary>
     public bool IsOperator { get; init; }
 
+    /// <summary>The verified identity of a login. It takes the place of the accessor ID, which a login lacks.</summary>
+    private string? Subject { get; init; }
+
+    // "AuthorSub" in msgpack.
+    private static ReadOnlySpan<byte> SubjectField => [0xa9, 0x41, 0x75, 0x74, 0x68, 0x6f, 0x72, 0x53, 0x75, 0x62];
+
     // "AuthorID" in msgpack.
     private static ReadOnlySpan<byte> Field => [0xa8, 0x41, 0x75, 0x74, 0x68, 0x6f, 0x72, 0x49, 0x44];
+
+    /// <summary>The author of the command that creates a login's token.</summary>
+    public static CommandAuthor FromLogin(string subject) => new() { Subject = subject };
 
     /// <summary>
     /// Returns the command with this author. It stays unchanged if there is no author, or if it has no map.
@@ -36,7 +45,7 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     public ReadOnlyMemory<byte> AddTo(ReadOnlyMemory<byte> command)
     {
         if (
-            AccessorId is not { Length: > 0 } author
+            (AccessorId ?? Subject) is not { Length: > 0 } author
             || FindMap(command.Span, out var kind) is not { IsEmpty: false } map
         )
         {
@@ -49,7 +58,7 @@ internal readonly record struct CommandAuthor(string? AccessorId)
         var writer = new MsgPackWriter(output);
         writer.WriteEncoded(kind.IsEmpty ? command.Span[..1] : kind);
         writer.WriteMapHeader(reader.EnterMap() + 1);
-        writer.WriteEncoded(Field);
+        writer.WriteEncoded(AccessorId is null ? SubjectField : Field);
         writer.WriteString(author);
         writer.WriteEncoded(reader.Unread);
         if (kind.IsEmpty)
@@ -66,13 +75,18 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// <summary>
     /// Returns the accessor ID in an applied command, or an empty string if the command has no author.
     /// </summary>
-    public static string Read(ReadOnlySpan<byte> command)
+    public static string Read(ReadOnlySpan<byte> command) => ReadFirst(command, Field);
+
+    /// <summary>Returns the subject in an applied command, or an empty string if no login has caused the command.</summary>
+    public static string ReadSubject(ReadOnlySpan<byte> command) => ReadFirst(command, SubjectField);
+
+    private static string ReadFirst(ReadOnlySpan<byte> command, ReadOnlySpan<byte> name)
     {
         var reader = new MsgPackReader(FindMap(command, out _));
         return
             !reader.IsAtEnd
             && reader.EnterMap() > 0
-            && reader.TryReadEncoded(Field)
+            && reader.TryReadEncoded(name)
             && reader.NextKind == MsgPackKind.Raw
             ? reader.ReadString()
             : "";

@@ -5,8 +5,10 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Encoded;
 using Praetor.Model.Journal;
 using Praetor.Model.Kv;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.State;
 
@@ -66,6 +68,12 @@ internal static class ChangeEvents
             {
                 Action = "updated",
             },
+            SystemMetadataEntry entry => SettingEvents.FromMetadata(change, entry),
+            StoredRecord<CARoot> => SettingEvents.FromRoot(
+                change,
+                (change.Before as StoredRecord<CARoot>)?.Value,
+                (change.After as StoredRecord<CARoot>)?.Value
+            ),
             _ => null,
         };
 
@@ -92,7 +100,17 @@ internal static class ChangeEvents
                 : "unlocked",
         };
         return kept.Includes(key.Key)
-            ? WithValues<DirEntry>(named, change, static it => new() { Value = it.Value, Flags = it.Flags })
+            ? WithValues<DirEntry>(
+                named,
+                change,
+                static it =>
+                    new()
+                    {
+                        Value = it.Value,
+                        Flags = it.Flags,
+                        Temporary = it.Session.Length > 0 || it.ExpiresAt is not null,
+                    }
+            )
             : named;
     }
 
@@ -112,7 +130,7 @@ internal static class ChangeEvents
             : whole;
     }
 
-    private static JournalEvent Named(RecordChange change, string kind, ByteString name, string detail) =>
+    public static JournalEvent Named(RecordChange change, string kind, ByteString name, string detail) =>
         new()
         {
             Kind = kind,

@@ -39,14 +39,19 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
     public JournalEvent Shown(JournalEvent it) =>
         it with
         {
-            Author =
-                _readsAcl && it.AccessorID.Length > 0
-                    ? ChangeEvents.Shortened(state.AclTokenByAccessor(it.AccessorID)?.Description ?? "")
-                    : "",
+            Author = _readsAcl ? FindAuthor(it) : "",
+            AuthMethod = _readsAcl ? it.AuthMethod : "",
+            Subject = _readsAcl ? it.Subject : "",
             HasValues = it.HasValues && CanReadValues(it),
             Before = Shown(it, it.Before),
             After = Shown(it, it.After),
         };
+
+    /// <summary>An event without a recorded description gets the token's current one.</summary>
+    private string FindAuthor(JournalEvent it) =>
+        it is { Author: "", AccessorID: not "" }
+            ? ChangeEvents.Shortened(state.AclTokenByAccessor(it.AccessorID)?.Description ?? "")
+            : it.Author;
 
     private static string[] KindAndName(JournalEvent entry) => entry.Name.ToString().Split('/', 2);
 

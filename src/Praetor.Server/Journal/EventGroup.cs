@@ -27,7 +27,8 @@ internal static class EventGroups
             JournalKinds.Node or JournalKinds.Member or JournalKinds.Service or JournalKinds.Check =>
                 EventGroup.Catalog,
             JournalKinds.ConfigEntry or JournalKinds.Intention => EventGroup.ConfigEntries,
-            JournalKinds.Leader or JournalKinds.Snapshot or JournalKinds.Journal => EventGroup.Cluster,
+            JournalKinds.Leader or JournalKinds.Snapshot or JournalKinds.Journal or JournalKinds.Setting =>
+                EventGroup.Cluster,
             _ => EventGroup.Acl,
         };
 }

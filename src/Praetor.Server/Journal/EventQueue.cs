@@ -16,6 +16,13 @@ internal sealed class EventQueue
     private int _start;
     private int _end;
 
+    // The number of events that this server has derived itself, including dropped ones. The newest events are those.
+    private long _recorded;
+
+    // How many of those a snapshot has removed. Older events in the queue are from a file or from another server.
+    private long _replaced;
+    private bool _hasDropped;
+
     public long Bytes { get; private set; }
 
     /// <summary>No event after this time is missing. Zero until a log entry has provided a timestamp.</summary>
@@ -23,7 +30,7 @@ internal sealed class EventQueue
 
     public JournalEvent? Oldest => _start < _end ? _events[_start] : null;
 
-    public EventQueueView View => new(new(_events, _start, _end - _start), KnownSince);
+    public EventQueueView View => new(new(_events, _start, _end - _start), KnownSince, _recorded, _replaced);
 
     /// <summary>The memory that an event holds if it shares nothing with the state or with other events.</summary>
     public static long EstimateBytes(JournalEvent it) =>
@@ -38,6 +45,8 @@ internal sealed class EventQueue
                 + it.Detail.Length
                 + it.AccessorID.Length
                 + it.Author.Length
+                + it.AuthMethod.Length
+                + it.Subject.Length
             )
         )
         + (it.Before?.Value?.Length ?? 0)
@@ -62,7 +71,52 @@ internal sealed class EventQueue
         }
 
         _events[_end++] = added;
+        _recorded++;
         Bytes += EstimateBytes(added);
+    }
+
+    /// <summary>Replaces all events with saved ones. They do not count as recorded, so they are not exported again.</summary>
+    public void Replace(IEnumerable<JournalEvent> events, GoTime knownSince)
+    {
+        _replaced = _recorded;
+        Fill(events, knownSince);
+    }
+
+    private void Fill(IEnumerable<JournalEvent> events, GoTime knownSince)
+    {
+        JournalEvent[] all = [.. events];
+        _events = all;
+        _start = 0;
+        _end = all.Length;
+        _hasDropped = false;
+        Bytes = all.Sum(EstimateBytes);
+        KnownSince = knownSince;
+    }
+
+    /// <summary>Inserts the events before a snapshot, unless an event after the snapshot has been dropped already.</summary>
+    public void Prepend(SavedEvents earlier)
+    {
+        if (!_hasDropped && !earlier.KnownSince.IsZero)
+        {
+            Fill(
+                [.. earlier.Events ?? [], .. View.Events.OfType<JournalEvent>()],
+                KnownSince.IsZero || earlier.KnownSince < KnownSince ? earlier.KnownSince : KnownSince
+            );
+        }
+    }
+
+    /// <summary>Completes the events that were recorded before the subjects of their authors were known.</summary>
+    public void AddSubjects(IReadOnlyDictionary<string, string> subjects)
+    {
+        foreach (ref var it in _events.AsSpan(_start.._end))
+        {
+            if (it is { Subject: "", AuthMethod: not "" } && subjects.TryGetValue(it.AccessorID, out var subject))
+            {
+                Bytes -= EstimateBytes(it);
+                it = it with { Subject = subject };
+                Bytes += EstimateBytes(it);
+            }
+        }
     }
 
     public void DropOldest()
@@ -72,6 +126,7 @@ internal sealed class EventQueue
             _events[_start++] = null;
             Bytes -= EstimateBytes(dropped);
             KnownSince = dropped.Time;
+            _hasDropped = true;
         }
     }
 
@@ -91,6 +146,12 @@ internal sealed class EventQueue
 
 /// <summary>
 /// A reader's view of an event queue. A slot becomes null when its event is dropped, and all older slots are then null
-/// too.
+/// too. <c>Recorded</c> counts the events that this server has derived since its start, and <c>Replaced</c>
+/// counts those before the last snapshot that it has loaded.
 /// </summary>
-internal readonly record struct EventQueueView(ArraySegment<JournalEvent?> Events, GoTime KnownSince);
+internal readonly record struct EventQueueView(
+    ArraySegment<JournalEvent?> Events,
+    GoTime KnownSince,
+    long Recorded,
+    long Replaced
+);

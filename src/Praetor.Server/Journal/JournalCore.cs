@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Journal;
+using Praetor.State;
 
 namespace Praetor.Server.Journal;
 
@@ -31,11 +33,20 @@ internal sealed class JournalCore(JournalSettings settings)
     // Last is the time of the last log entry, and Believed is the expiry clock. Both are in Unix seconds.
     private (long Last, long Believed)? _clock;
 
+    // The last snapshot whose log entries this server has not applied, and whether their events are still being copied.
+    private ulong _skippedIndex;
+    private bool _awaitsCopy;
+
+    /// <summary>The subjects of the logins whose tokens exist, by accessor ID.</summary>
+    public ImmutableSortedDictionary<string, string> Subjects { get; set; } =
+        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+
     public KeptKeys Kept { get; private set; } = new(settings.Prefixes);
 
     private EventQueue KeyValues => _queues[(int)EventGroup.KeysWithValues];
 
-    public JournalView ViewAt(ulong index) => new(index, Array.ConvertAll(_queues, static it => it.View), Kept);
+    public JournalView ViewAt(ulong index) =>
+        new(index, Array.ConvertAll(_queues, static it => it.View), Kept, Subjects, _skippedIndex, _awaitsCopy);
 
     /// <summary>Advances the clock to the time of a log entry. Call this before adding the entry's events.</summary>
     /// <remarks>
@@ -90,6 +101,7 @@ internal sealed class JournalCore(JournalSettings settings)
         new()
         {
             Index = index,
+            Subjects = WireMap.From(Subjects),
             Queues = Array.ConvertAll(
                 _queues,
                 static it => new SavedEvents
@@ -101,19 +113,47 @@ internal sealed class JournalCore(JournalSettings settings)
         };
 
     /// <summary>
-    /// Fills an empty journal with the saved events up to an index. Replaying the Raft log adds the later events.
+    /// Replaces all events with the saved events up to an index. Replaying the Raft log adds the later events. With a
+    /// gap between the saved events and the index, only the subjects are loaded, because a token's subject never changes.
     /// </summary>
-    public void Load(SavedJournal saved, ulong index)
+    public void Load(SavedJournal saved, ulong index, bool hasGap)
     {
-        foreach (var (queue, part) in _queues.Zip(saved.Queues ?? []))
+        _clock = null;
+        _awaitsCopy = hasGap;
+        _skippedIndex = hasGap ? index : _skippedIndex;
+        for (var at = 0; at < _queues.Length; at++)
         {
-            queue.KnownSince = part.KnownSince;
-            foreach (var it in (part.Events ?? []).TakeWhile(it => it.Index <= index))
-            {
-                queue.Add(it);
-            }
+            var part = (hasGap ? null : saved.Queues?.ElementAtOrDefault(at)) ?? SavedEvents.Empty;
+            _queues[at].Replace((part.Events ?? []).TakeWhile(it => it.Index <= index), part.KnownSince);
         }
 
+        var later = (saved.Queues ?? []).SelectMany(static it => it.Events ?? []).Where(it => it.Index > index);
+        Subjects = JournalPages.AddSubjects(Subjects.SetItems(saved.Subjects ?? WireMap<string>.Empty), later);
+        Shrink();
+    }
+
+    /// <summary>Forgets the subjects of the tokens that a restored state lacks.</summary>
+    public void KeepSubjects(StateView state) =>
+        Subjects = Subjects.RemoveRange(Subjects.Keys.Where(it => state.AclTokenByAccessor(it) is null));
+
+    /// <summary>Adds another server's events up to a snapshot, unless a later snapshot has been loaded meanwhile.</summary>
+    public void FillGap(ulong index, SavedJournal earlier, StateView state)
+    {
+        if (!_awaitsCopy || index != _skippedIndex)
+        {
+            return;
+        }
+
+        _awaitsCopy = false;
+        var subjects = earlier.Subjects ?? WireMap<string>.Empty;
+        foreach (var (queue, part) in _queues.Zip(earlier.Queues ?? []))
+        {
+            queue.AddSubjects(subjects);
+            queue.Prepend(part);
+        }
+
+        // The apply loop adds the subject of a token that the state does not have yet.
+        Subjects = Subjects.SetItems(subjects.Where(it => state.AclTokenByAccessor(it.Key) is not null));
         Shrink();
     }
 
@@ -143,5 +183,18 @@ internal sealed class JournalCore(JournalSettings settings)
     }
 }
 
-/// <summary>The journal after the log entry with that index, with a queue for each <see cref="EventGroup"/>.</summary>
-internal sealed record JournalView(ulong Index, EventQueueView[] Queues, KeptKeys Kept);
+/// <summary>The journal after a log entry.</summary>
+/// <param name="Index">The index of that entry.</param>
+/// <param name="Queues">One queue for each <see cref="EventGroup"/>.</param>
+/// <param name="Kept">The keys whose values are kept.</param>
+/// <param name="Subjects">The subjects of the logins whose tokens exist, by accessor ID.</param>
+/// <param name="SkippedIndex">The last snapshot whose log entries this server has not applied itself, or 0.</param>
+/// <param name="AwaitsCopy">Whether the server is still fetching the events up to that snapshot.</param>
+internal sealed record JournalView(
+    ulong Index,
+    EventQueueView[] Queues,
+    KeptKeys Kept,
+    ImmutableSortedDictionary<string, string> Subjects,
+    ulong SkippedIndex,
+    bool AwaitsCopy
+);

@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
+using Praetor.Model.Journal;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -43,7 +44,7 @@ internal sealed class CallerPermissions(TokenResolver tokens, bool namesAuthors)
     /// endpoint forwards these methods without resolving the token first.
     /// </summary>
     private static bool IsCalledByServers(RpcMethod method) =>
-        method == CAMethods.Sign || method == VerificationMethods.LogChecksum;
+        method == CAMethods.Sign || method == VerificationMethods.LogChecksum || method == JournalMethods.Copy;
 
     private async ValueTask<RpcResult<TReply>> ResolveAndRunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,

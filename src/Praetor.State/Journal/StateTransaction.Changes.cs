@@ -65,6 +65,7 @@ public sealed partial class StateTransaction
                 or StoreTree.AclRoles
                 or StoreTree.AclBindingRules
                 or StoreTree.AclAuthMethods
+                or StoreTree.CARoots
                 or StoreTree.Metadata;
 }
 

@@ -8,6 +8,7 @@ using Praetor.Model.Audit;
 using Praetor.Platform.Logging;
 using Praetor.Platform.Loops;
 using Praetor.Processes.Self;
+using Praetor.Server.Journal;
 
 namespace Praetor.Composition;
 
@@ -33,11 +34,24 @@ internal sealed partial class AccessLogs : IDisposable
             )),
         ];
         Audit = _writers.Length > 0 ? new AuditLog(_writers, config.Filters, ids, TimeProvider.System) : null;
+        if (Audit is { } audit && config.IncludesJournal)
+        {
+            JournalSink = new(
+                audit.HasRoom,
+                change => audit.AddUnfiltered(new AuditedChange(change)),
+                audit.ReportDroppedChanges,
+                index => audit.AddUnfiltered(new AuditedGap(index))
+            );
+        }
+
         Denials = new DenialLog(TimeProvider.System, loggers.CreateLogger<DenialLog>());
     }
 
     /// <summary>Null if the audit log is disabled.</summary>
     public AuditLog? Audit { get; }
+
+    /// <summary>Null unless the audit log includes a server's journal.</summary>
+    public JournalSink? JournalSink { get; }
 
     public DenialLog Denials { get; }
 

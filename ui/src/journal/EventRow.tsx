@@ -64,12 +64,12 @@ export function EventRow({ dc, event, isRelated, onOpen, children }: Props) {
 /** The token of such an event only reported a check's result. Naming the token would read as blame. */
 const isObservation = (event: JournalEvent) => Boolean(event.Status) && !isMaintenance(event);
 
-export function Author({ event: { AccessorID, Author } }: { event: JournalEvent }) {
+export function Author({ event: { AccessorID, Author, Subject } }: { event: JournalEvent }) {
   const t = useText();
   return (
     AccessorID && (
       <span className="muted small" title={AccessorID}>
-        {t.by(Author ?? `${t.token} ${AccessorID.slice(0, 8)}`)}
+        {t.by(Subject ?? Author ?? `${t.token} ${AccessorID.slice(0, 8)}`)}
       </span>
     )
   );

@@ -11,7 +11,7 @@ export const topics = {
   keys: ['key'],
   mesh: ['config-entry', 'intention'],
   access: ['token', 'policy', 'role', 'auth-method', 'binding-rule'],
-  cluster: ['leader', 'member', 'snapshot', 'journal'],
+  cluster: ['leader', 'member', 'snapshot', 'journal', 'setting'],
 } as const;
 
 type Topic = keyof typeof topics;
@@ -46,6 +46,7 @@ export interface JournalEvent {
   Detail?: string;
   AccessorID?: string;
   Author?: string;
+  Subject?: string;
   HasValues: boolean;
 }
 

@@ -7,6 +7,7 @@ using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Login.Oidc;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Commands;
+using Praetor.Server.Journal;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -75,7 +76,18 @@ internal sealed partial class LoginHandlers(
         }
 
         var identity = await validators.Get(method).ValidateAsync(login.BearerToken, cancellationToken);
-        return await IssueAsync(method, identity, Describe("token created via login", login.Meta), cancellationToken);
+        var issued = await IssueAsync(
+            method,
+            identity,
+            Describe("token created via login", login.Meta),
+            cancellationToken
+        );
+        if (issued.TryGet(out var token, out _))
+        {
+            LogLogin(logger, method.Name, identity.Subject, token.AccessorID);
+        }
+
+        return issued;
     }
 
     private async ValueTask<RpcResult<OidcAuthUrlReply>> BeginOidcAsync(
@@ -164,10 +176,16 @@ internal sealed partial class LoginHandlers(
             Local = method.TokenLocality != "global",
             ExpirationTtl = method.MaxTokenTtl,
         };
-        return await writer.CreateAsync(token, isFromLogin: true, CommandAuthor.None, cancellationToken);
+        var author = settings.Journal.IsOn
+            ? CommandAuthor.FromLogin(ChangeEvents.Shortened(identity.Subject))
+            : CommandAuthor.None;
+        return await writer.CreateAsync(token, isFromLogin: true, author, cancellationToken);
     }
 
-    // The subject is user data. It is logged because nothing else tells an auditor which person has the token.
+    // The subject is user data. It is logged because an auditor must learn who has the token, also without a journal.
+    [LoggerMessage(LogLevel.Information, "Login: method={Method} subject={Subject} accessorID={Accessor}")]
+    private static partial void LogLogin(ILogger logger, string method, string subject, string accessor);
+
     [LoggerMessage(LogLevel.Information, "OIDC login: method={Method} subject={Subject} accessorID={Accessor}")]
     private static partial void LogOidcLogin(ILogger logger, string method, string subject, string accessor);
 }

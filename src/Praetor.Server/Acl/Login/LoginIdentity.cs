@@ -5,6 +5,9 @@ namespace Praetor.Server.Acl.Login;
 /// <summary>A client's validated identity. Binding rules use it for selectors and for variables.</summary>
 internal abstract record LoginIdentity
 {
+    /// <summary>The provider's verified name for the client, which the log and the journal record. It may be empty.</summary>
+    public string Subject { get; init; } = "";
+
     /// <summary>The variables that a binding rule can use in <c>${...}</c>.</summary>
     public abstract IEnumerable<(string Name, string Value)> Variables { get; }
 

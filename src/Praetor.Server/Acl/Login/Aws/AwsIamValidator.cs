@@ -76,6 +76,7 @@ internal sealed class AwsIamValidator : IValidator
         AuthMethodException.ThrowIf(!IsBound(arn), $"IAM principal {arn} is not trusted");
         return new AwsIdentity
         {
+            Subject = caller.Text("Arn"),
             Name = principal.Name,
             Id = id,
             Account = caller.Text("Account"),

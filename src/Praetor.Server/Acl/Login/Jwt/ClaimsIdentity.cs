@@ -42,7 +42,10 @@ internal sealed record ClaimsIdentity(
             Map(claims, config.ClaimMappings, ToText),
             Map<IReadOnlyList<string>?>(claims, config.ListClaimMappings, ToTexts),
             config
-        );
+        )
+        {
+            Subject = claims["sub"].Text,
+        };
 
     private static WireMap<T> Map<T>(
         ForeignJson claims,

@@ -56,6 +56,7 @@ internal sealed class KubernetesValidator : IValidator
         );
         return new ServiceAccountIdentity
         {
+            Subject = user["username"].Text,
             Namespace = space,
             Name = account["metadata"]["annotations"][NameAnnotation].Value as string ?? name,
             Uid = user["uid"].Text,
