@@ -7,7 +7,7 @@ internal sealed record Area(string Property, string Class, string Prefixes, stri
 {
     public static readonly Area[] All =
     [
-        new("Acl", "AclClient", "acl/", "ACL tokens, policies, roles, auth methods and login."),
+        new("Acl", "AclClient", "praetor/team-tokens acl/", "ACL tokens, policies, roles, auth methods and login."),
         new(
             "Agent",
             "AgentClient",

@@ -10,7 +10,7 @@ namespace Praetor.Acl.Authorizer;
 )]
 public static class AclNames
 {
-    internal const int ResourceCount = (int)AclResource.Session + 1;
+    internal const int ResourceCount = (int)AclResource.Team + 1;
 
     // In the order of the enums.
     private static readonly string[] Resources =
@@ -28,6 +28,7 @@ public static class AclNames
         "query",
         "service",
         "session",
+        "team",
     ];
     private static readonly string[] Accesses = ["read", "list", "write"];
 

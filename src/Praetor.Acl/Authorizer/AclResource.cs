@@ -16,6 +16,7 @@ public enum AclResource
     Query,
     Service,
     Session,
+    Team,
 }
 
 /// <summary>An access level. Write includes list, and list includes read.</summary>

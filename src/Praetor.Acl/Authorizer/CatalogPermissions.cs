@@ -52,7 +52,8 @@ public static class CatalogPermissions
                 || permissions.CanRead(AclResource.Service, check.ServiceName, check.PeerName)
             );
 
-        public bool CanRead(Session session) => permissions.Allows(AclResource.Session, AclAccess.Read, session.Node);
+        public bool CanRead(Session session) =>
+            permissions.Allows(AclResource.Session, AclAccess.Read, session.Node) || permissions.SharesTeams(session);
 
         /// <summary>An unnamed query is protected only by its ID, which only its creator knows.</summary>
         public bool CanRead(PreparedQuery query) =>

@@ -23,7 +23,7 @@ public static class PolicyParser
     {
         var found = new List<Rule>();
         error = HclTree.TryRead(text, out var document, out var syntax)
-            ? FirstError(document.Entries, entry => ReadEntry(entry, found))
+            ? FirstError(document.Entries, entry => ReadStoredEntry(entry, found))
             : Unreadable + syntax;
         rules = error is null ? found : [];
         return error is null;
@@ -43,7 +43,10 @@ public static class PolicyParser
 
         return FindRepeatedKey(document) is { } repeated
             ? $"{Unreadable}At {repeated.Position}: {repeated.Key}: set more than once, with different values"
-            : ValidateForConsul(text, document) ?? ValidateComments(text) ?? ValidateDenyRules(document);
+            : ValidateForConsul(text, document)
+                ?? FirstError(document.Entries, static it => ReadEntry(it, []))
+                ?? ValidateComments(text)
+                ?? ValidateDenyRules(document);
     }
 
     /// <summary>A comment ends only at a line feed, so it would hide the rules after a carriage return.</summary>
@@ -147,6 +150,13 @@ public static class PolicyParser
         return null;
     }
 
+    /// <summary>Consul ignores the key <c>team</c>, so a stored policy with an invalid one must keep its other rules.</summary>
+    private static string? ReadStoredEntry(ObjectEntry entry, List<Rule> rules)
+    {
+        var error = ReadEntry(entry, rules);
+        return ParseKey(entry.Key).Resource == AclResource.Team ? null : error;
+    }
+
     private static string? ReadEntry(ObjectEntry entry, List<Rule> rules)
     {
         if (ParseKey(entry.Key) is not ({ } resource, var isPrefix))
@@ -170,7 +180,8 @@ public static class PolicyParser
     {
         var isPrefix = key.EndsWith(PrefixSuffix, StringComparison.OrdinalIgnoreCase);
         var resource = AclNames.ParseResource((isPrefix ? key[..^PrefixSuffix.Length] : key).ToLowerInvariant());
-        return (resource == AclResource.Intention ? null : resource, isPrefix);
+        var isIgnored = resource == AclResource.Intention || (resource == AclResource.Team && isPrefix);
+        return (isIgnored ? null : resource, isPrefix);
     }
 
     private static string? ReadSingle(AclResource resource, ValueNode value, List<Rule> rules)
@@ -278,6 +289,7 @@ public static class PolicyParser
             AclResource.Agent => ("AgentRule{Node", ""),
             AclResource.Session => ("SessionRule{Node", ""),
             AclResource.Event => ("EventRule{Event", ""),
+            AclResource.Team => ("TeamRule{Name", ""),
             _ => ("PreparedQueryRule{Prefix", ""),
         };
         return $"&acl.{begin}:{GoQuote.Quote(rule.Name.ToString())}, Policy:{GoQuote.Quote(written.Policy)}{end}}}";

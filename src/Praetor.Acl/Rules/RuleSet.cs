@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Praetor.Acl.Authorizer;
+using Praetor.Model.Acl;
 
 namespace Praetor.Acl.Rules;
 
@@ -38,6 +39,17 @@ public sealed class RuleSet
     /// <summary>Whether neither a <c>mesh</c> rule nor the default policy can be what grants <c>mesh:read</c>.</summary>
     internal bool ReadsMeshOnlyAsOperator =>
         !_allowsByDefault && _tables[(int)AclResource.Mesh].Find([])?.Resource != AclResource.Mesh;
+
+    /// <summary>The sorted names of the teams that a <c>team</c> rule makes the token a member of.</summary>
+    internal IReadOnlyList<string> Teams =>
+        field ??= [
+            .. from rule in _rules
+            where rule.Resource == AclResource.Team
+            group rule by rule.Name.ToString() into same
+            where TeamScope.Validate(same.Key) is null && same.All(static it => it.Allows(AclAccess.Read))
+            orderby same.First().Name
+            select same.Key,
+        ];
 
     /// <summary>Computed at the first use. Threads that race compute the same value.</summary>
     internal ulong Hash => field == 0 ? field = ComputeHash() : field;
@@ -83,10 +95,10 @@ public sealed class RuleSet
 
     /// <summary>
     /// Applies the deciding rule, or the default policy if there is no such rule. The default policy never allows
-    /// access to the resource <c>acl</c>.
+    /// access to the resources <c>acl</c> and <c>team</c>.
     /// </summary>
     internal bool Allows(Rule? deciding, AclResource resource, AclAccess access) =>
-        deciding?.Allows(access) ?? (_allowsByDefault && resource != AclResource.Acl);
+        deciding?.Allows(access) ?? (_allowsByDefault && resource is not (AclResource.Acl or AclResource.Team));
 
     internal bool HasSameRules(RuleSet other) =>
         this == other || (_allowsByDefault == other._allowsByDefault && _rules.SequenceEqual(other._rules));
@@ -123,6 +135,12 @@ public sealed class RuleSet
 
     private RuleTable BuildTable(AclResource resource)
     {
+        // A token that may write all tokens also manages those of every team.
+        if (resource == AclResource.Team && _tables[(int)AclResource.Acl].Find([]) is { Level: RuleLevel.Write })
+        {
+            return _tables[(int)AclResource.Acl];
+        }
+
         if (Array.FindAll(_rules, rule => rule.Resource == resource) is { Length: > 0 } own)
         {
             return new RuleTable(own);

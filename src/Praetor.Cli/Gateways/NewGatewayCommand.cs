@@ -1,6 +1,7 @@
 using Praetor.Cli.Connect.Proxies;
 using Praetor.Cli.Hosts;
 using Praetor.Cli.Running;
+using Praetor.Cli.Teams;
 using Praetor.Foundation.Flags;
 using Praetor.RestClient;
 
@@ -75,6 +76,7 @@ internal abstract class NewGatewayCommand : ApiCommand
 
         async Task<int> SetUpAsync(ApiClient client, Rollback rollback)
         {
+            await TeamServices.WarnOfOwnerAsync(context, client, name, signal.Token);
             await new GatewayConfig(client, name).EnsureAsync(gateway, rollback, signal.Token);
             var isIPv6Node = await client.Agent.IsIPv6NodeAsync(signal.Token) == true;
             var outcome = await FinishAsync(

@@ -35,6 +35,7 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
                 _requests.Guard(ByAccessorAsync)
             ),
             new("GET /v1/acl/token/self", Scope.Global, Common.Blocking, SelfAsync),
+            .. new TeamTokenEndpoints(settings, agent).Routes,
         ];
 
     private async ValueTask BootstrapAsync(ApiExchange exchange)

@@ -49,6 +49,23 @@ public static class AclMethods
         AclTokenBatchReply
     >("ACL.TokenBatchRead", MethodTraits.Read);
 
+    /// <summary>Issues a token of a team. Consul has neither this method nor the next two.</summary>
+    public static readonly RpcMethod<TeamTokenCreateRequest, TeamToken> TeamTokenCreate = Family.Add<
+        TeamTokenCreateRequest,
+        TeamToken
+    >("Praetor.TeamTokenCreate", MethodTraits.Write);
+
+    /// <summary>A team's tokens without their secrets, the oldest first.</summary>
+    public static readonly RpcMethod<TeamTokenListRequest, TeamTokenListReply> TeamTokenList = Family.Add<
+        TeamTokenListRequest,
+        TeamTokenListReply
+    >("Praetor.TeamTokenList", MethodTraits.Read);
+
+    public static readonly RpcMethod<TeamTokenDeleteRequest, EmptyReply> TeamTokenDelete = Family.Add<
+        TeamTokenDeleteRequest,
+        EmptyReply
+    >("Praetor.TeamTokenDelete", MethodTraits.Write);
+
     public static readonly RpcMethod<AclPolicyReadRequest, AclPolicyReply> PolicyRead = Family.Add<
         AclPolicyReadRequest,
         AclPolicyReply

@@ -27,7 +27,7 @@ public sealed partial record DowngradeObstacle
 {
     /// <summary>
     /// The kind of a config entry, or <c>service</c>, <c>check</c>, <c>query</c>, <c>token</c>, <c>role</c>,
-    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c>, <c>key</c> or <c>setting</c>.
+    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c>, <c>key</c>, <c>session</c> or <c>setting</c>.
     /// </summary>
     public string Kind { get; init; } = "";
 

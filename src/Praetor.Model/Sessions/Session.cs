@@ -50,6 +50,14 @@ public sealed partial record Session : IRaftIndexed
     [JsonField(OmitEmpty = true, GoType = "[]types.CheckID")]
     public IReadOnlyList<string>? Checks { get; init; }
 
+    /// <summary>
+    /// The teams that own the session, if only a <c>team</c> rule permitted its creation. The servers set this field.
+    /// Consul lacks it.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public IReadOnlyList<string>? Teams { get; init; }
+
     /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 

@@ -16,8 +16,8 @@ public static class ClusterVersions
     public const int V1 = 1;
 
     /// <summary>
-    /// Stores nothing new, but applies some commands differently than Consul does. An invalid <c>cas</c> or an evaded
-    /// lock delay fails its transaction, and a proxy keeps the virtual IP of its service.
+    /// Stores the teams of sessions, and applies some commands differently than Consul does. An invalid <c>cas</c> or an
+    /// evaded lock delay fails its transaction, and a proxy keeps the virtual IP of its service.
     /// </summary>
     public const int V2 = 2;
 

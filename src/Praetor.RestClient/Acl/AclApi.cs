@@ -30,6 +30,32 @@ public sealed class AclApi
     /// <summary>Binding rules, by ID.</summary>
     public AclObjectApi<AclBindingRule> BindingRules => new(_transport, ("binding-rule", "binding-rules"));
 
+    /// <summary>The tokens that a team manages itself.</summary>
+    public TeamTokenApi TeamTokens => new(_transport);
+
+    /// <summary>Whether the client's token has a permission. Every token has it while ACLs are disabled.</summary>
+    public async Task<bool> AllowsAsync(
+        string resource,
+        string name,
+        string access,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new AclAuthorizationRequest
+        {
+            Resource = resource,
+            Segment = name,
+            Access = access,
+        };
+        var request = new ApiRequest(HttpMethod.Post, "/v1/internal/acl/authorize")
+        {
+            Body = GoJson.EncodeList([query], GoJson.Compact),
+        };
+        var response = await _transport.SendAsync(request, cancellationToken);
+        return response.Status == HttpStatusCode.Unauthorized
+            || response.List<AclAuthorization>().Value is [{ Allow: true }];
+    }
+
     /// <summary>
     /// Whether ACLs are enabled and neither this client nor the agent has a valid token for the request. Needs no
     /// permissions.

@@ -2,6 +2,7 @@ using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Acl.Replication;
 using Praetor.Server.Acl.Resolution;
+using Praetor.Server.Acl.Teams;
 using Praetor.Server.Machines;
 
 namespace Praetor.Server.Acl;
@@ -25,6 +26,7 @@ internal static class AclFeature
         new TokenReadHandlers(core.Queries, core.Store, core.Callers, core.Settings, core.Time).AddTo(methods);
         new TokenListHandlers(core.Queries, core.Settings, core.Time).AddTo(methods);
         new TokenWriteHandlers(writer, core.Store, core.Raft, core.Time).AddTo(methods);
+        new TeamTokenHandlers(writer, core.Store, core.Queries, core.Journal, core.Time).AddTo(methods);
         new PolicyHandlers(core.Proposals, core.Queries, core.Store, core.Seams.Ids).AddTo(methods);
         new RoleHandlers(core.Proposals, core.Queries, core.Store, core.Seams.Ids).AddTo(methods);
         new AclLogin(core.Proposals, core.Store, core.Settings, core.Seams).AddTo(

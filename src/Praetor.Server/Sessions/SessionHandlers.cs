@@ -7,7 +7,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Sessions;
-using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
@@ -50,13 +49,14 @@ internal sealed class SessionHandlers(
             return await DestroyAsync(request, caller, cancellationToken);
         }
 
-        var session = request.Session;
-        if (session.Node.Length == 0)
+        if (request.Session.Node.Length == 0)
         {
             return RpcError.Invalid("Must provide Node");
         }
 
-        if (AuthorizeWrite(caller, session) is { } denial)
+        if (
+            !caller.Permissions.AuthorizeCreation(store.View(), request.Session).TryGet(out var session, out var denial)
+        )
         {
             return denial;
         }
@@ -210,7 +210,7 @@ internal sealed class SessionHandlers(
         );
 
     private RpcError? AuthorizeWrite(Caller caller, Session session) =>
-        caller.Permissions.RequireWriteOnNode(store.View(), AclResource.Session, session.Node);
+        caller.Permissions.RequireSessionWrite(store.View(), session);
 
     private static string? ValidateSize(Session session)
     {

@@ -5,6 +5,7 @@ using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Server.Catalog;
+using Praetor.Server.Sessions;
 using Praetor.State;
 
 namespace Praetor.Server.Transactions;
@@ -31,10 +32,9 @@ internal sealed class TxnPermissions(Authorizer permissions, StateView view, Acl
             { Check: { } it } => it.Verb == TxnVerb.Get
                 ? null
                 : _catalog.WriteCheck(it.Check, FindService(it.Check, earlier)),
-            { Session.Session: { } session } => permissions.RequireWriteOnNode(
+            { Session.Session: { } session } => permissions.RequireSessionWrite(
                 view,
-                AclResource.Session,
-                (view.SessionGet(null, session.ID).Value ?? session).Node
+                view.SessionGet(null, session.ID).Value ?? session with { Teams = null }
             ),
             _ => null,
         };

@@ -15,13 +15,16 @@ internal static class VersionObstacles
 
     public static IEnumerable<DowngradeObstacle> In(StateView view, FeatureLevel level)
     {
-        if (level >= FeatureLevel.AllFeatures)
+        if (level >= FeatureLevel.Latest)
         {
             return [];
         }
 
+        // Only servers need to understand the teams of a session, so that feature is above AllFeatures.
+        var sessions = view.SessionList(null)
+            .Value.Select(static it => (Kind: "session", Name: it.ID, Record: (object)it));
         var records =
-            from it in view.RecordsWithFeatures()
+            from it in level >= FeatureLevel.AllFeatures ? sessions : view.RecordsWithFeatures().Concat(sessions)
             let used = FeatureSearch.In(it.Record)
             where used?.Level > level
             select new DowngradeObstacle

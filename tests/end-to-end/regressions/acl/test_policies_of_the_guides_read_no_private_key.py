@@ -10,6 +10,7 @@ from pathlib import Path
 from harness.acl import AclAgent, build_acl_config, build_token_header
 from harness.mesh import write_config_entry
 from harness.pki import issue_certificate
+from harness.teams import create_team
 
 GUIDES = Path(__file__).parents[4] / "docs" / "howto"
 POLICY = re.compile(r"acl policy create -name (\S+) -rules (?:'(.*?)'|- <<'END'\n(.*?)\n *END)", re.S)
@@ -45,7 +46,8 @@ def test_policies_of_the_guides_read_no_private_key():
     for guide in GUIDES.glob("*.md"):
         for name, quoted, block in POLICY.findall(guide.read_text()):
             tokens[f"{guide.stem}/{name}"] = agent.create_token(quoted or block)
-    assert {"monitor-with-prometheus/metrics", "runbook/team-shop"} <= tokens.keys()
+    assert "monitor-with-prometheus/metrics" in tokens
+    tokens["team"] = create_team(agent, "shop")
 
     def reads(key, headers):
         return any(

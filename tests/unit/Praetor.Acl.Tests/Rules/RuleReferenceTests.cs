@@ -18,7 +18,9 @@ public sealed partial class RuleReferenceTests
         // Intentions have no rule of their own.
         var resources = Enum.GetValues<AclResource>()
             .Where(it => it != AclResource.Intention)
-            .Select(it => it.HasNames ? $"| `{it.Name}`, `{it.Name}_prefix` |" : $"| `{it.Name}` |");
+            .Select(it =>
+                it.HasNames && it != AclResource.Team ? $"| `{it.Name}`, `{it.Name}_prefix` |" : $"| `{it.Name}` |"
+            );
         var levels = Enum.GetNames<RuleLevel>().Select(it => $"| `{it}` |");
 
         Assert.All(resources.Concat(levels), row => Assert.Contains(row, Page, StringComparison.OrdinalIgnoreCase));

@@ -92,7 +92,11 @@ public sealed class ClusterFeaturesTests
     public void Every_feature_has_a_version_that_this_executable_supports() =>
         Assert.All(
             ClusterFeatures.All,
-            static it => Assert.True(it.Level > FeatureLevel.Consul116 && it.Level <= FeatureLevel.AllFeatures)
+            static it =>
+                Assert.True(
+                    it.Level > FeatureLevel.Consul116
+                        && it.Level <= (it.Owner == typeof(Session) ? FeatureLevel.Latest : FeatureLevel.AllFeatures)
+                )
         );
 
     [Fact]

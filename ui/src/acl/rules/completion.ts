@@ -10,7 +10,7 @@ interface Offer {
 const attribute = (label: string): Offer => ({ label, snippet: `${label} = "#{read}"#{}` });
 const block = (label: string): Offer => ({ label, snippet: `${label} "#{}" {\n\tpolicy = "#{read}"\n}\n#{}` });
 const rules = [
-  ...namedResources.flatMap((it) => [block(it), block(`${it}_prefix`)]),
+  ...namedResources.flatMap((it) => (it === 'team' ? [block(it)] : [block(it), block(`${it}_prefix`)])),
   ...singleResources.map(attribute),
 ];
 

@@ -37,7 +37,7 @@ function checkResource(entry: Entry): Problem[] {
   const at = entry.name;
   if (singleResources.includes(keyword))
     return entry.value ? checkLevel(entry, keyword) : [{ kind: 'takesNoName', at }];
-  if (!namedResources.includes(parseResource(keyword))) return [{ kind: 'unknown', at }];
+  if (keyword === 'team_prefix' || !namedResources.includes(parseResource(keyword))) return [{ kind: 'unknown', at }];
   if (entry.value || entry.children.some(({ value }) => value)) return [{ kind: 'needsName', at }];
   return entry.children.flatMap((rule) => [
     ...checkName(rule.name, keyword),

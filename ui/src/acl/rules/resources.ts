@@ -1,5 +1,5 @@
 /** Written `key "name" { policy = "read" }`, or with `key_prefix`. */
-export const namedResources = ['agent', 'event', 'key', 'node', 'query', 'service', 'session'];
+export const namedResources = ['agent', 'event', 'key', 'node', 'query', 'service', 'session', 'team'];
 
 /** Written `operator = "read"`. */
 export const singleResources = ['acl', 'keyring', 'mesh', 'operator', 'peering'];

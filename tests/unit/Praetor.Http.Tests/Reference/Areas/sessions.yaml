@@ -7,7 +7,7 @@ operations:
     summary: Create a session
     description: >-
       Creates a session that can lock keys. To create a session in another datacenter, send the request to a server.
-    permission: "`session:write` on the session's node."
+    permission: "`session:write` on the session's node. With only `team:read`, the session belongs to the teams of the token."
     body: optional Session
     exampleBody: '{"Name": "leader-election", "TTL": "30s"}'
     responses:
@@ -17,7 +17,7 @@ operations:
     call: PUT /v1/session/renew/{id}
     summary: Renew a session
     description: Restarts the session's time to live (TTL).
-    permission: "`session:write` on the session's node."
+    permission: "`session:write` on the session's node, or `team:read` on the teams that own the session."
     example: /v1/session/renew/$SESSION_ID
     parameters:
       id: string; The ID of the session.
@@ -29,7 +29,7 @@ operations:
     call: GET /v1/session/info/{id}
     summary: Read a session
     description: Returns the session with the given ID.
-    permission: "`session:read` on the session's node."
+    permission: "`session:read` on the session's node, or `team:read` on the teams that own the session."
     example: /v1/session/info/$SESSION_ID
     parameters:
       id: string; The ID of the session.
@@ -42,7 +42,7 @@ operations:
     call: GET /v1/session/list
     summary: List sessions
     description: Returns all sessions in the datacenter.
-    permission: "`session:read`. The response omits what the token may not read."
+    permission: "`session:read`, or `team:read` for the sessions of a team. The response omits what the token may not read."
     responses:
       200: list of Session; The sessions.
 
@@ -50,7 +50,7 @@ operations:
     call: GET /v1/session/node/{node}
     summary: List the sessions of a node
     description: Returns the sessions that belong to one node.
-    permission: "`session:read`. The response omits what the token may not read."
+    permission: "`session:read`, or `team:read` for the sessions of a team. The response omits what the token may not read."
     example: /v1/session/node/node-1
     parameters:
       node: string; The name of the node.
@@ -62,7 +62,7 @@ operations:
     summary: Destroy a session
     description: >-
       Invalidates the session. The session's `Behavior` determines whether its locked keys are released or deleted.
-    permission: "`session:write` on the session's node."
+    permission: "`session:write` on the session's node, or `team:read` on the teams that own the session."
     example: /v1/session/destroy/$SESSION_ID
     parameters:
       id: string; The ID of the session.
