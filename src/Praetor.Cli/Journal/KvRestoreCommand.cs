@@ -1,6 +1,7 @@
 using Praetor.Cli.Kv;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
 using Praetor.RestClient;
 
@@ -12,16 +13,28 @@ namespace Praetor.Cli.Journal;
 internal sealed class KvRestoreCommand : ApiCommand
 {
     private readonly GoFlag<ulong> _before;
+    private readonly GoFlag<bool> _recurse;
+    private readonly GoFlag<string> _to;
+    private readonly GoFlag<bool> _apply;
 
     public KvRestoreCommand()
-        : base(HttpFlagKinds.Server) =>
+        : base(HttpFlagKinds.Server)
+    {
         _before = Flags.AddUnsigned(
             "before",
             0,
             "The index of the change, from the output of \"kv history\". The default is the latest change."
         );
+        _recurse = Flags.AddBool("recurse", false, "Restores all keys that have the given prefix. Requires -to.");
+        _to = Flags.AddString("to", "", "With -recurse: the `time` to return to, such as 2027-01-05T10:00:00Z.");
+        _apply = Flags.AddBool(
+            "apply",
+            false,
+            "With -recurse: changes the keys. Without this flag, the command only lists them."
+        );
+    }
 
-    protected override string Usage => "praetor kv restore [options] KEY";
+    protected override string Usage => "praetor kv restore [options] KEY_OR_PREFIX";
 
     protected override string Description =>
         """
@@ -30,6 +43,13 @@ internal sealed class KvRestoreCommand : ApiCommand
 
                 $ praetor kv restore redis/config/connections
                 $ praetor kv restore -before=241 redis/config/connections
+
+            With -recurse, the command returns all keys of a prefix to an earlier time in
+            one transaction, and deletes the keys that were created later. It changes
+            nothing if the history is incomplete, or if more than 128 keys differ.
+
+                $ praetor kv restore -recurse -to 2027-01-05T10:00:00Z redis/
+                $ praetor kv restore -recurse -to 2027-01-05T10:00:00Z -apply redis/
             """;
 
     protected override Task<int> ExecuteAsync(
@@ -38,13 +58,36 @@ internal sealed class KvRestoreCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var key = KeyChange.ParseKey(arguments);
+        var key = KeyChange.ParseKey(arguments, mayBeEmpty: _recurse.Value);
+        if (_recurse.Value)
+        {
+            var time = ParseTime();
+            return RequestAsync(
+                context,
+                $"Error! Did not restore {key}",
+                client =>
+                    new PrefixRestore(client, key, time, Reading).RunAsync(context, _apply.Value, cancellationToken)
+            );
+        }
+
+        if (_to.Value.Length > 0 || _apply.Value)
+        {
+            throw new CommandException("Error! -to and -apply require -recurse. For a single key, use -before");
+        }
+
         return RequestAsync(
             context,
             $"Error! Did not restore {key}",
             client => RestoreAsync(context, client, key, cancellationToken)
         );
     }
+
+    private GoTime ParseTime() =>
+        _before.Value == 0 && GoTime.TryParse(_to.Value, out var time)
+            ? time
+            : throw new CommandException(
+                "Error! -recurse requires -to with a time and its zone, such as 2027-01-05T10:00:00Z, and cannot be used with -before"
+            );
 
     private async Task<int> RestoreAsync(
         CommandContext context,

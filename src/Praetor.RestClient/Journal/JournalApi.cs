@@ -17,6 +17,13 @@ public sealed class JournalApi
         JournalRequest selection,
         ReadOptions options,
         CancellationToken cancellationToken
+    ) => (await ReadAsync(selection, options, cancellationToken)).Value;
+
+    /// <summary>Also returns the index of the last log entry that the responding server has applied.</summary>
+    public async Task<ReadResult<JournalPage>> ReadAsync(
+        JournalRequest selection,
+        ReadOptions options,
+        CancellationToken cancellationToken
     )
     {
         var request = ApiRequest
@@ -31,7 +38,7 @@ public sealed class JournalApi
             .WithIf(selection.Limit > 0, "limit", selection.Limit.ToString(CultureInfo.InvariantCulture))
             .WithIf(selection.Failing, "failing")
             .WithIf(selection.Values, "values");
-        return (await _transport.SendAsync(request, cancellationToken)).Record<JournalPage>().Value;
+        return (await _transport.SendAsync(request, cancellationToken)).Record<JournalPage>();
     }
 
     /// <summary>Removes the past values of a key, or of all keys with a prefix, from the journal.</summary>

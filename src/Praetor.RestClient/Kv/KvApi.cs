@@ -135,6 +135,21 @@ public sealed class KvApi
         return (await _transport.SendAsync(request, cancellationToken)).Status == HttpStatusCode.OK;
     }
 
+    /// <summary>Applies operations in one transaction. Returns null, or the first error if it was rolled back.</summary>
+    public async Task<string?> TryTransactAsync(IEnumerable<ApiKvTxnOp> operations, CancellationToken cancellationToken)
+    {
+        var body = GoJson.EncodeList([.. operations.Select(static it => new ApiTxnOp { KV = it })], GoJson.Compact);
+        var response = await _transport.SendAsync(ApiRequest.Put("/v1/txn", body), cancellationToken);
+        if (response.Status != HttpStatusCode.Conflict)
+        {
+            response.RequireOk();
+            return null;
+        }
+
+        var errors = (response with { Status = HttpStatusCode.OK }).Record<TxnReadResponse>().Value.Errors;
+        return errors is [var first, ..] ? first.What : response.Text;
+    }
+
     /// <summary>
     /// Writes a KV entry if its <see cref="DirEntry.ModifyIndex"/> matches the stored one. Index 0 means that the key
     /// must not exist.
