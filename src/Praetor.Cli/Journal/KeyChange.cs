@@ -35,7 +35,8 @@ internal static class KeyChange
         if (page.Events is not [var change] || (index > 0 && change.Index != index))
         {
             throw new CommandException(
-                $"Error! No such change of {key} is known since {page.KnownSince}, or the token may not read the key"
+                $"Error! No such change of {key} is known since {page.KnownSince}, or the token may not read the key. "
+                    + "With -stale, another server may have a longer history"
             );
         }
 
