@@ -32,7 +32,7 @@ internal sealed class TeamCreateCommand : TeamCommand
             all services, all nodes and the team's keys.
 
                 $ praetor team create shop
-                $ praetor acl token create -role-name team-shop-admin -description alice
+                $ praetor team create shop -adopt
             """;
 
     protected override string Failure => "Error creating the team";

@@ -7,6 +7,7 @@ import pytest
 from harness.acl import AclAgent, build_acl_config, build_token_header
 from harness.mesh import write_config_entry
 from harness.teams import JwtIssuer, create_team
+from harness.waiting import wait_until
 
 
 def run(agent, token, *arguments, expect=0):
@@ -109,3 +110,20 @@ def test_daily_work_and_the_end_of_a_team():
     ]
     assert statuses == [403, 200, 200], "only the tokens of the team's people are gone"
     assert "Nothing to do" in agent.run_root_cli("team", "delete", "shop", "-apply").err
+
+
+@pytest.mark.full(reason="it starts two datacenters")
+def test_secondary_datacenter_forwards_only_global_tokens():
+    config = {**build_acl_config({"replication": "root"}, enable_token_replication=True), "primary_datacenter": "dc1"}
+    primary = AclAgent(config=config)
+    secondary = AclAgent("-datacenter", "dc2", "-retry-join-wan", primary.address, host=1, config=config)
+    admin = create_team(primary, "shop")
+    role = "/v1/acl/role/name/team-shop-admin"
+    wait_until(lambda: secondary.try_get(role, headers=secondary.management_headers), "dc2 has the team's roles")
+    local = secondary.manage("PUT", "/v1/acl/token", {"Local": True, "Roles": [{"Name": "team-shop-admin"}]})
+    issue = ("services", "token", "shop-api", "-node", "n1")
+
+    assert "Use a global token" in run(secondary, local, *issue, expect=1).err
+    secret = run(secondary, admin, *issue).out
+    assert secondary.run_root_cli(*issue).out == secret, "an operator finds the same token"
+    assert run(primary, admin, *issue).out != secret, "an instance in dc1 has its own token"
