@@ -22,6 +22,7 @@ using Praetor.Cli.Services;
 using Praetor.Cli.Sessions;
 using Praetor.Cli.Settings;
 using Praetor.Cli.Snapshots;
+using Praetor.Cli.Teams;
 using Praetor.Cli.Tls;
 using Praetor.Cli.Troubleshooting;
 using Praetor.Cli.Watches;
@@ -55,6 +56,7 @@ public static class Commands
             .. ServicesCommands.All(Group),
             .. SettingsCommands.All(Group),
             .. SnapshotCommands.All(Group),
+            .. TeamCommands.All(Group),
             .. TlsCommands.All(Group),
             .. TroubleshootCommands.All(Group),
             new("debug", "Collects an agent's logs, metrics and profiles", () => new DebugCommand()),

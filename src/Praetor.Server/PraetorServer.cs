@@ -339,6 +339,9 @@ public sealed record ServerSeams
     /// </summary>
     public required Func<ConfigEntry, string?> ValidateRendering { get; init; }
 
+    /// <summary>Receives the journal's events for the audit log; null if they are not exported.</summary>
+    public Journal.JournalSink? JournalSink { get; init; }
+
     /// <summary>Probes external services; null for a server that runs no checks.</summary>
     public IExternalProber? Prober { get; init; }
 

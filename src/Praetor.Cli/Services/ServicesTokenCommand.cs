@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Cli.Teams;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Services;
@@ -63,14 +64,22 @@ internal sealed class ServicesTokenCommand : ApiCommand
                 "Error creating the ACL token",
                 async client =>
                 {
-                    var outcome = await ServiceTokens.CreateForNodeAsync(
-                        client,
-                        SetupKind.Service,
-                        service.Id,
-                        service,
-                        _node.Value,
-                        cancellationToken
-                    );
+                    var outcome =
+                        await TeamServices.TryCreateTokenAsync(
+                            client,
+                            service,
+                            _node.Value,
+                            rotates: false,
+                            cancellationToken
+                        )
+                        ?? await ServiceTokens.CreateForNodeAsync(
+                            client,
+                            SetupKind.Service,
+                            service.Id,
+                            service,
+                            _node.Value,
+                            cancellationToken
+                        );
                     return outcome.Print(context);
                 }
             );

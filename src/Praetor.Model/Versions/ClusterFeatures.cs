@@ -12,6 +12,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Services;
+using Praetor.Model.Sessions;
 using Praetor.Model.Transactions;
 using static Praetor.Model.Versions.FeatureLevel;
 
@@ -64,6 +65,7 @@ public static class ClusterFeatures
         Since<TxnKvOp>(V1, "TTL", it => it.Ttl != ""),
         Since<DirEntry>(V1, "TTL", it => it.ExpiresAt is not null),
         // ACLs.
+        Since<Session>(FromVersion(ClusterVersions.V2), "Teams", it => it.Teams?.Count > 0),
         Since<AclToken>(Consul1192, "TemplatedPolicies", it => it.TemplatedPolicies?.Count > 0),
         Since<AclRole>(Consul1192, "TemplatedPolicies", it => it.TemplatedPolicies?.Count > 0),
         Since<AclBindingRule>(Consul1192, "the bind type policy", it => it.BindType == "policy"),

@@ -107,6 +107,7 @@ internal sealed class ServerRole : IAgentRole
             {
                 Tls = tls.Details,
                 MakeReport = report.MakeAsync,
+                JournalSink = access.JournalSink,
                 HasSearched = () => search.IsFinished,
                 ResolveJoinAddresses = joinTargets.ResolveAsync,
                 CAKey = NodeMachine.ReadCAKey(config),
