@@ -78,6 +78,17 @@ public sealed class ClusterFindingsTests
         Assert.EndsWith(": crashed", findings[0].Problem, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Stopped_server_in_maintenance_mode_is_still_reported()
+    {
+        var status = Cluster(3, static (it, _) => it.Node == "s2" ? it with { Failure = "failed in gossip" } : it);
+        Finding[] surveyed = [new() { Kind = FindingKinds.Maintenance, Node = "s2" }];
+
+        var findings = ClusterFindings.With(status, surveyed, isOwnTokenUnknown: false).Findings ?? [];
+
+        Assert.Contains(FindingKinds.ServerDown, findings.Select(static it => it.Kind));
+    }
+
     /// <summary>Bug: the status was healthy while every server logged "blocked by ACLs".</summary>
     [Fact]
     public void Server_without_a_working_agent_token_is_named()
