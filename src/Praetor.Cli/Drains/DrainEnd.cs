@@ -11,6 +11,7 @@ internal sealed class DrainEnd(DrainTarget target)
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(3);
 
     public async Task<int> RunAsync()
     {
@@ -30,7 +31,11 @@ internal sealed class DrainEnd(DrainTarget target)
         return target.Print(
             isDrained
                 ? CommandOutcome.Changed($"{target.Subject} has passed its checks, and the drain has ended.")
-                : CommandOutcome.Unchanged("there is no drain to end.")
+                : CommandOutcome.Unchanged(
+                    target.ServiceId.Length > 0
+                        ? "the instance has no drain of its own. To end the drain of the node, omit -service."
+                        : "the node is not drained. To end the drain of an instance, pass -service."
+                )
         );
     }
 
@@ -73,6 +78,7 @@ internal sealed class DrainEnd(DrainTarget target)
 
     private async Task WaitForCatalogAsync()
     {
+        var began = target.Clock.GetTimestamp();
         while (await target.ReadAsync() is not { Synced: true, Reason: "" } and var state)
         {
             if (state.Reason.Length > 0)
@@ -88,6 +94,11 @@ internal sealed class DrainEnd(DrainTarget target)
                     $"The drain has ended at the agent, but the catalog does not show that after {target.Timeout}. "
                         + "The agent keeps trying. To find the cause, run `praetor status`."
                 );
+            }
+
+            if (target.Clock.GetElapsedTime(began) > SilenceMax)
+            {
+                target.Report("Waiting for the agent to write its state to the catalog.");
             }
 
             await target.PauseAsync(PollInterval);

@@ -64,11 +64,20 @@ internal sealed class DrainStart(DrainTarget target, int keep, IReadOnlyList<str
         failure.Message.Contains("unknown action", StringComparison.Ordinal)
         || failure.Message.Contains("can't find", StringComparison.Ordinal);
 
+    private static bool LacksInstances(string rejection) =>
+        rejection.StartsWith(DrainTexts.TooFew, StringComparison.Ordinal);
+
     private async Task<int> DrainAsync(AgentCommand drain)
     {
+        // Later, missing instances are no error, because a drained node leaves the catalog while its agent restarts.
+        var rejection = await target.SubmitAsync(drain);
+        if (rejection is not null && LacksInstances(rejection))
+        {
+            throw new CommandException(rejection);
+        }
+
         while (true)
         {
-            var rejection = await target.SubmitAsync(drain);
             if (rejection is null)
             {
                 var hasWaited = await WaitForClientsAsync();
@@ -79,7 +88,11 @@ internal sealed class DrainStart(DrainTarget target, int keep, IReadOnlyList<str
                 }
             }
 
-            target.Report($"{rejection}.");
+            target.Report(
+                LacksInstances(rejection)
+                    ? $"{DrainTexts.MustWait}, because other instances have left the catalog."
+                    : $"{rejection}."
+            );
             await ReturnToServiceAsync();
             if (target.IsOverdue)
             {
@@ -87,6 +100,7 @@ internal sealed class DrainStart(DrainTarget target, int keep, IReadOnlyList<str
             }
 
             await target.PauseAsync(RetryInterval);
+            rejection = await target.SubmitAsync(drain);
         }
     }
 

@@ -15,16 +15,19 @@ public sealed class DrainApi(ApiTransport transport)
     }
 
     /// <summary>Asks the leader for a drain, and waits until the catalog shows it.</summary>
-    /// <returns>Why the drain must wait; null if the leader has admitted it.</returns>
+    /// <returns>Why too few other instances would remain; null if the leader has admitted it.</returns>
     public async Task<string?> SubmitAsync(AgentCommand drain, CancellationToken cancellationToken)
     {
         var request = ApiRequest.Put("/v1/praetor/agent-command", GoJson.Encode(drain, GoJson.Compact));
         var response = await transport.SendAsync(request, cancellationToken);
 
         // Servers that forward an error put a prefix before it.
-        if (response.Text.IndexOf(DrainTexts.MustWait, StringComparison.Ordinal) is >= 0 and var start)
+        foreach (var beginning in new[] { DrainTexts.MustWait, DrainTexts.TooFew })
         {
-            return response.Text[start..].Trim();
+            if (response.Text.IndexOf(beginning, StringComparison.Ordinal) is >= 0 and var start)
+            {
+                return response.Text[start..].Trim();
+            }
         }
 
         response.RequireOk();

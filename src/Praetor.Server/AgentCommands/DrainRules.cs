@@ -32,9 +32,9 @@ internal sealed class DrainRules(StateView view, IReadOnlyList<AgentCommand> pen
         if (remainders.FindAll(it => it.Registered < drain.Keep) is [_, ..] tooSmall)
         {
             return RpcError.Invalid(
-                Invariant($"Each service must keep {drain.Keep} healthy, but too few other instances are registered: ")
+                Invariant($"{DrainTexts.TooFew} {drain.Keep} healthy, but too few other instances are registered: ")
                     + Format(tooSmall, static it => it.Registered, canRead)
-                    + ". Add instances, or pass -except with each service that may lose all instances"
+                    + ". If their nodes are restarting, try again later. Otherwise add instances, or pass -except with each service that may lose all instances"
             );
         }
 

@@ -9,6 +9,7 @@ namespace Praetor.Cli.Tests.Drains;
 public sealed class DrainCommandTests : IDisposable
 {
     private const string MustWait = "rpc error making call: The drain must wait, because web has 0";
+    private const string TooFew = "rpc error making call: Each service must keep 1 healthy, but web has 0";
 
     private readonly OneInstanceAgent _agent = new();
 
@@ -31,6 +32,34 @@ public sealed class DrainCommandTests : IDisposable
             """,
             run.Output
         );
+    }
+
+    /// <summary>Bug: when all nodes ran the line for an agent's upgrade, the last one failed and advised -except.</summary>
+    [Theory]
+    [InlineData(MustWait)]
+    [InlineData(null)]
+    public async Task Drain_waits_for_instances_that_leave_the_catalog_after_it_has_begun(string? first)
+    {
+        _agent.Reject = seconds =>
+            seconds < 4 ? first
+            : seconds < 60 ? TooFew
+            : null;
+
+        var run = await RunAsync();
+
+        Assert.Equal((0, 70), (run.Exit, _agent.Seconds));
+        Assert.Contains("have left the catalog", run.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task End_names_the_other_kind_of_drain_and_says_why_it_waits()
+    {
+        _agent.SyncedFrom = 20;
+
+        var run = await RunAsync("-end", "-service=web");
+
+        Assert.Equal("Waiting for the agent to write its state to the catalog.\n", run.Output);
+        Assert.Contains("omit -service", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -70,6 +99,7 @@ public sealed class DrainCommandTests : IDisposable
     [InlineData("The command has an unknown action", "needs Praetor 1.1")]
     [InlineData("rpc: can't find service Praetor.SubmitAgentCommand", "needs Praetor 1.1")]
     [InlineData("leadership lost", "leadership lost")]
+    [InlineData(TooFew, "could not be drained: Each service must keep")]
     public async Task Error_fails_at_once_and_undoes_a_maintenance_mode_that_has_started(string error, string shown)
     {
         _agent.Reject = _ => error;
@@ -107,7 +137,10 @@ public sealed class DrainCommandTests : IDisposable
         Assert.Equal((0, 30, 35), ((await RunAsync("-end")).Exit, _agent.EndedAt, _agent.Seconds));
 
         var again = await RunAsync("-end");
-        Assert.Equal((0, "Nothing to do: there is no drain to end.\n"), (again.Exit, again.Error));
+        Assert.Equal(
+            (0, "Nothing to do: the node is not drained. To end the drain of an instance, pass -service.\n"),
+            (again.Exit, again.Error)
+        );
     }
 
     [Theory]
