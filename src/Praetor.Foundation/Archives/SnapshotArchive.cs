@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
+using Praetor.Foundation.Backups;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 
@@ -112,6 +113,13 @@ public static class SnapshotArchive
     {
         var header = new byte[GzipHeaderBytes];
         var read = await input.ReadAtLeastAsync(header, header.Length, throwOnEndOfStream: false, cancellationToken);
+        if (AgeReader.Magic.StartsWith(header))
+        {
+            throw new SnapshotArchiveException(
+                "the backup is encrypted. First run `praetor snapshot decrypt BACKUP plain.snap < recovery.key`"
+            );
+        }
+
         var fault = read switch
         {
             0 => "EOF",

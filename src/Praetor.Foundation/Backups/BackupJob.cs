@@ -9,7 +9,7 @@ namespace Praetor.Foundation.Backups;
 /// <remarks>
 /// <list type="number">
 /// <item>The job removes the partial files that killed writers have left.</item>
-/// <item>It streams the snapshot archive into the store.</item>
+/// <item>It streams the snapshot archive into the store, and encrypts it on the way if the cluster has that setting.</item>
 /// <item>It reads the archive back and verifies the checksums. If that fails, it deletes the archive.</item>
 /// <item>If the cluster has a recovery key, it writes and verifies the identity file in the same way.</item>
 /// <item>It reports the backup.</item>
@@ -45,6 +45,12 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
     /// <summary>Returns the identity file for the snapshot with this SHA-256 hash, or null for no such file.</summary>
     public Func<byte[], byte[]?> SealIdentity { get; init; } = static _ => null;
+
+    /// <summary>
+    /// Returns the envelope for the next backup, or throws an <see cref="IOException"/>. Null for a job that does not
+    /// encrypt its backups.
+    /// </summary>
+    public Func<AgeEnvelope>? CreateEnvelope { get; init; }
 
     /// <summary>Returns a hash of the cluster's keys. When the hash changes, the next backup is taken early.</summary>
     public Func<string> HashKeys { get; init; } = static () => "";
@@ -86,7 +92,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         using var late = new CancellationTokenSource(AttemptMax, time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         var began = time.GetUtcNow();
-        var name = BackupName.Format(began);
+        var name = FormatName(began);
         var cause = "";
         var keysHash = HashKeys();
 
@@ -130,15 +136,18 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     }
 
     /// <summary>
-    /// Returns when the next backup is due. The last backup is ignored if it is in another location, or if a wrong
-    /// clock has dated it in the future.
+    /// Returns when the next backup is due. The last backup is ignored if it is in another location, if the
+    /// encryption was turned on or off since, or if a wrong clock has dated it in the future.
     /// </summary>
     private DateTimeOffset DueAfter(GoodBackup? last) =>
         last is not null
-        && last.Address == plan.Place.GetAddress(BackupName.Format(last.Time))
+        && last.Address == plan.Place.GetAddress(FormatName(last.Time))
         && last.Time <= time.GetUtcNow()
             ? last.Time + plan.Interval
             : time.GetUtcNow();
+
+    private string FormatName(DateTimeOffset began) =>
+        BackupName.Format(began, isEncrypted: CreateEnvelope is not null);
 
     /// <summary>Reads the wall clock once, so that setting it back does not delay the backup.</summary>
     /// <param name="keysHash">The wait ends early if the keys have another hash; null for a full wait.</param>
@@ -161,14 +170,18 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     private async Task WriteAndVerifyAsync(string name, CancellationToken cancellationToken)
     {
         byte[] hash = [];
+        var envelope = CreateEnvelope?.Invoke();
         await store.WriteAsync(
             name,
-            async (output, ended) => hash = await WriteAndHashAsync(output, ended),
+            (output, ended) =>
+                envelope is null
+                    ? WritePlaintextAsync(output, ended)
+                    : AgeWriter.EncryptAsync(envelope, output, it => WritePlaintextAsync(it, ended), ended),
             cancellationToken
         );
         try
         {
-            await VerifyAsync(name, cancellationToken);
+            await VerifyAsync(name, envelope, cancellationToken);
             if (SealIdentity(hash) is { } identity)
             {
                 await WriteIdentityAsync(BackupName.FormatIdentityName(name), identity, cancellationToken);
@@ -193,6 +206,9 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
             throw;
         }
+
+        async Task WritePlaintextAsync(Stream output, CancellationToken ended) =>
+            hash = await WriteAndHashAsync(output, ended);
     }
 
     /// <summary>Hashes what it writes, because an attacker could replace the archive before it is read back.</summary>
@@ -228,16 +244,31 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         await store.DeleteAsync(name, cancellationToken);
     }
 
-    private async Task VerifyAsync(string name, CancellationToken cancellationToken) =>
+    /// <param name="envelope">Null for a backup that is not encrypted.</param>
+    private async Task VerifyAsync(string name, AgeEnvelope? envelope, CancellationToken cancellationToken) =>
         await store.ReadAsync(
             name,
-            archive =>
-                SnapshotArchive.ReadAsync(
-                    new StallLimitedStream(archive, time),
+            async file =>
+            {
+                await using var stored = new StallLimitedStream(file, time);
+                await using var decrypted = envelope is null
+                    ? null
+                    : await AgeReader.OpenAsync(
+                        stored,
+                        header =>
+                            header.AsSpan().SequenceEqual(envelope.Header)
+                                ? envelope.FileKey
+                                : throw new SnapshotArchiveException("the header differs from what was written"),
+                        allowsPlaintext: false,
+                        cancellationToken
+                    );
+                return await SnapshotArchive.ReadAsync(
+                    decrypted ?? stored,
                     Stream.Null,
                     long.MaxValue,
                     cancellationToken
-                ),
+                );
+            },
             cancellationToken
         );
 
@@ -252,8 +283,10 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             return;
         }
 
-        var isLater = (await store.ListAsync(cancellationToken))
+        var names = (await store.ListAsync(cancellationToken))
             .Select(static file => file.Name)
+            .ToHashSet(StringComparer.Ordinal);
+        var isLater = names
             .Where(name => name != newest && BackupName.ParseTime(name) is not null)
             .ToLookup(name => string.CompareOrdinal(name, newest) > 0);
         if (isLater[true].Any(name => BackupName.ParseTime(name) > time.GetUtcNow()))
@@ -264,30 +297,45 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             );
         }
 
-        var older = new Queue<string>(isLater[false].OrderDescending(StringComparer.Ordinal));
-        await DeleteDamagedAsync(older, cancellationToken);
-        _verified = newest;
-        foreach (var name in older.Skip(plan.Retain - 1))
+        var kept = 1;
+        var mayBeDamaged = true;
+        foreach (var name in isLater[false].OrderDescending(StringComparer.Ordinal))
         {
-            await DeleteAsync(name, cancellationToken);
+            var isEncrypted = BackupName.IsEncrypted(name);
+            if (kept >= plan.Retain)
+            {
+                await DeleteAsync(name, cancellationToken);
+            }
+            else if (isEncrypted && !names.Contains(BackupName.FormatIdentityName(name)))
+            {
+                // Only its writer could verify this backup, and has not finished. It stays, but displaces no other.
+            }
+            else if (mayBeDamaged && !isEncrypted && name != _verified && await IsDamagedAsync(name, cancellationToken))
+            {
+                await DeleteAsync(name, cancellationToken);
+            }
+            else
+            {
+                // Failed attempts leave damaged backups only after the last good one.
+                mayBeDamaged = false;
+                kept++;
+            }
         }
+
+        _verified = newest;
     }
 
-    /// <summary>Deletes the damaged backups that failed attempts have left since the last good backup.</summary>
-    private async Task DeleteDamagedAsync(Queue<string> newestFirst, CancellationToken cancellationToken)
+    private async Task<bool> IsDamagedAsync(string name, CancellationToken cancellationToken)
     {
-        while (newestFirst.TryPeek(out var name) && name != _verified)
+        try
         {
-            try
-            {
-                await VerifyAsync(name, cancellationToken);
-                return;
-            }
-            catch (SnapshotArchiveException damage)
-            {
-                source.Warn($"{plan.Place.GetAddress(name)} is damaged, and is removed: {damage.Message}");
-                await DeleteAsync(newestFirst.Dequeue(), cancellationToken);
-            }
+            await VerifyAsync(name, envelope: null, cancellationToken);
+            return false;
+        }
+        catch (SnapshotArchiveException damage)
+        {
+            source.Warn($"{plan.Place.GetAddress(name)} is damaged, and is removed: {damage.Message}");
+            return true;
         }
     }
 }

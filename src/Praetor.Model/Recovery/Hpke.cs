@@ -65,7 +65,8 @@ internal static class Hpke
         }
     }
 
-    private static byte[]? Agree(byte[] privateKey, byte[] publicKey)
+    /// <summary>The X25519 function. Returns null for a public key of small order.</summary>
+    public static byte[]? Agree(byte[] privateKey, byte[] publicKey)
     {
         var agreed = new byte[KeyBytes];
         return X25519.CalculateAgreement(privateKey, 0, publicKey, 0, agreed, 0) ? agreed : null;

@@ -17,6 +17,11 @@ public sealed class RecoveryKey(byte[] privateKey, string caFingerprint)
 
     public string Text => $"{Prefix}{Convert.ToHexStringLower(privateKey)}-{caFingerprint}";
 
+    /// <summary>The same private key in the form that the program <c>age</c> reads.</summary>
+    public string AgeIdentity => Bech32.Encode("AGE-SECRET-KEY-", privateKey);
+
+    public PublicRecoveryKey Public => new() { PublicKey = DerivePublicKey(privateKey), CAFingerprint = caFingerprint };
+
     internal byte[] PrivateKey => privateKey;
 
     internal string CAFingerprint => caFingerprint;
@@ -34,6 +39,8 @@ public sealed class RecoveryKey(byte[] privateKey, string caFingerprint)
 
     public static bool IsPublicKey(string text) =>
         IsHex(text, Hpke.KeyBytes) && Hpke.IsPublicKey(Convert.FromHexString(text));
+
+    public static bool IsFingerprint(string text) => IsHex(text, FingerprintBytes);
 
     /// <summary>
     /// Hashes the PEM text of the servers' private CA key. A hash of the certificate would not authenticate an identity

@@ -28,6 +28,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     private bool _stallsInReading;
     private Func<bool> _damages = static () => false;
     private Func<byte[], byte[]?> _sealIdentity = static _ => null;
+    private Func<AgeEnvelope>? _createEnvelope;
     private Func<string> _hashKeys = static () => "";
 
     [Fact]
@@ -63,6 +64,56 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
 
         Assert.Empty(_goodAtMinutes);
         Assert.Empty(_files);
+    }
+
+    [Fact]
+    public void Encryption_starts_at_once_and_retain_counts_both_kinds()
+    {
+        Run(minutes: 70);
+        Encrypt();
+
+        Run(
+            minutes: 10,
+            new GoodBackup($"/backups/{NameAt(60)}", DateTimeOffset.UnixEpoch.AddMinutes(60), Plan.Interval)
+        );
+
+        Assert.Equal([NameAt(60), $"{NameAt(70)}.age", $"{NameAt(70)}.age.identity"], _files.Keys);
+        Assert.Empty(_warnings);
+    }
+
+    /// <summary>A leader that is killed between the two files of a backup leaves such a file.</summary>
+    [Fact]
+    public void Encrypted_backup_without_its_identity_file_displaces_no_backup()
+    {
+        Encrypt();
+        Run(minutes: 10);
+        _files[$"{NameAt(5)}.age"] = [];
+
+        Run(minutes: 10);
+        Assert.Equal(
+            [$"{NameAt(0)}.age", $"{NameAt(5)}.age", $"{NameAt(10)}.age"],
+            _files.Keys.Where(BackupName.IsEncrypted)
+        );
+
+        Run(minutes: 10);
+        Assert.Equal([$"{NameAt(10)}.age", $"{NameAt(20)}.age"], _files.Keys.Where(BackupName.IsEncrypted));
+        Assert.Empty(_warnings);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Encrypted_backup_fails_and_leaves_nothing_without_a_key_or_after_damage(bool hasKey)
+    {
+        Encrypt();
+        _createEnvelope = hasKey ? CreateEnvelope : static () => throw new IOException("no key");
+        _damages = () => hasKey;
+
+        Run(minutes: 1);
+
+        Assert.Empty(_goodAtMinutes);
+        Assert.Empty(_files);
+        Assert.Matches(hasKey ? "truncated or damaged" : "no key", _warnings[0]);
     }
 
     [Fact]
@@ -252,6 +303,15 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
 
     private static string NameAt(int minute) => BackupName.Format(DateTimeOffset.UnixEpoch.AddMinutes(minute));
 
+    private static AgeEnvelope CreateEnvelope() =>
+        new([.. "age-encryption.org/v1\n--- mac\n"u8], new byte[16], new byte[16]);
+
+    private void Encrypt()
+    {
+        _createEnvelope = CreateEnvelope;
+        _sealIdentity = static hash => hash;
+    }
+
     private void Run(int minutes, GoodBackup? last = null) =>
         _world.Run(
             async () =>
@@ -262,6 +322,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
                     {
                         SealIdentity = _sealIdentity,
                         HashKeys = _hashKeys,
+                        CreateEnvelope = _createEnvelope,
                     }.RunAsync(last, 0, stop.Token)
                 );
             },
