@@ -25,6 +25,7 @@ using Praetor.Server.Peerings;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.PreparedQueries;
 using Praetor.Server.RaftPeers;
+using Praetor.Server.Rotation;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
 using Praetor.Server.Subscriptions;
@@ -83,6 +84,7 @@ internal sealed class ServerFeatures
         AgentCommandsFeature.AddTo(core, journal);
         AutoConfigError = AutoConfigFeature.AddTo(core, _ca.Leaves, tokens);
         MachinesFeature.AddTo(core, tokens);
+        RotationFeature.AddTo(core, _ca, ProxyReports);
         DiagnosisFeature.AddTo(core, ProxyReports, backups);
         Subscriptions = SubscriptionsFeature.AddTo(core);
         ChangeStreamFeature.AddTo(core);

@@ -165,7 +165,8 @@ public sealed partial class Enrollment
     [LoggerMessage(
         LogLevel.Error,
         "Failed to get this agent's certificate from any server, will retry. If this node was revoked, run "
-            + "`praetor join -repair` with a new join token: error={Error}"
+            + "`praetor join -repair` with a new join token. If it has missed a rotation of the servers' CA, run "
+            + "`praetor machine ca` trust and finish: error={Error}"
     )]
     private static partial void LogNotEnrolled(ILogger logger, string error);
 

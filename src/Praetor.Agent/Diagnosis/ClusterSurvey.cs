@@ -69,6 +69,13 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         var surveyed = await SurveyServicesAsync(servers, token, permissions, cancellationToken);
         surveyed.AddRange(await SurveyVersionAsync(responses, token, permissions, cancellationToken));
         surveyed.AddRange(ProbeFindings.List(JoinFaults(servers, responses)));
+        surveyed.AddRange(
+            KeyFindings.Examine(
+                servers,
+                pool.View.Members.Where(it => permissions.CanReadNode(it.Name)),
+                isFromInit: agent.Config.Machines.RemembersServers
+            )
+        );
         return ClusterFindings.With(status, surveyed, isTokenUnknown);
     }
 

@@ -67,6 +67,7 @@ internal static class AclCommands
             new("acl token delete", "Deletes a token", () => new TokenDeleteCommand()),
             new("acl token list", "Lists tokens", () => new TokenListCommand()),
             new("acl token read", "Shows a token", () => new TokenReadCommand()),
+            new("acl token revoke-older", "Deletes all tokens from before a time", () => new TokenRevokeOlderCommand()),
             new("acl token update", "Changes a token", () => new TokenUpdateCommand()),
         ];
 }

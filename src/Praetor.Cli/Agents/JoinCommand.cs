@@ -20,8 +20,8 @@ internal sealed class JoinCommand : ApiCommand
             With a join token from "praetor init" or "praetor machine invite", sets up
             this machine as a member of that cluster and starts its agent. This form is
             short for "praetor machine join", whose help describes its flags and their
-            defaults. It accepts -bind, -config-dir, -data-dir, -node, -repair and -start
-            instead of the flags below.
+            defaults. It accepts -bind, -config-dir, -data-dir, -new-token, -node, -repair
+            and -start instead of the flags below.
 
             Pass - as TOKEN to read the join token from standard input. Other users of
             this machine can read a token that you pass as an argument.

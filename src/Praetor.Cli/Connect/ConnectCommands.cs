@@ -19,6 +19,11 @@ internal static class ConnectCommands
                 "Manages the certificate authority",
                 "Shows and changes the configuration of the mesh's certificate authority."
             ),
+            new(
+                "connect ca drop-old-roots",
+                "Stops trusting the old root certificates",
+                () => new CADropOldRootsCommand()
+            ),
             new("connect ca get-config", "Shows the CA configuration", () => new CAGetConfigCommand()),
             new("connect ca rotate", "Rotates the root certificate", () => new CARotateCommand()),
             new("connect ca set-config", "Changes the CA configuration", () => new CASetConfigCommand()),

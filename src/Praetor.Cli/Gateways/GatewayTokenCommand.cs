@@ -10,9 +10,13 @@ namespace Praetor.Cli.Gateways;
 internal sealed class GatewayTokenCommand : NewGatewayCommand
 {
     private readonly GoFlag<string> _node;
+    private readonly GoFlag<bool> _rotates;
 
-    public GatewayTokenCommand() =>
+    public GatewayTokenCommand()
+    {
         _node = Flags.AddString("node", "", "The `name` of the node on which the gateway will run. Required.");
+        _rotates = ServiceTokens.AddRotateFlag(Flags);
+    }
 
     protected override string Usage => "praetor gateway token KIND NAME [options]";
 
@@ -24,6 +28,9 @@ internal sealed class GatewayTokenCommand : NewGatewayCommand
             arguments of "gateway add" and with -node. Pass -cert and -key only for an API
             gateway that you start without "gateway add". That gateway then reads the files
             at these paths on its own host.
+
+            To replace a token, create a second one with -rotate, and run "gateway update"
+            with it on the gateway's host.
 
                 $ praetor gateway token terminating egress -port 8444 -service db -node gw-1
             """;
@@ -48,6 +55,7 @@ internal sealed class GatewayTokenCommand : NewGatewayCommand
             gateway.Name,
             gateway,
             _node.Value,
+            _rotates.Value,
             cancellationToken
         );
 }

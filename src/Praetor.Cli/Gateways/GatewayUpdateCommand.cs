@@ -4,7 +4,7 @@ using Praetor.Cli.Services;
 
 namespace Praetor.Cli.Gateways;
 
-/// <summary>Renews the certificate of an API gateway: <c>gateway update</c>.</summary>
+/// <summary>Renews the certificate of an API gateway, or the ACL token of any gateway: <c>gateway update</c>.</summary>
 internal sealed class GatewayUpdateCommand : ApiCommand
 {
     private readonly GatewayCertificate.FileFlags _certificate;
@@ -24,6 +24,10 @@ internal sealed class GatewayUpdateCommand : ApiCommand
             If the gateway has an inline-certificate config entry, the command replaces that
             config entry for all instances instead, and needs mesh:write.
 
+            Without -cert and -key, the command restarts a gateway of any kind with the ACL
+            token that you pass. Create that token with "gateway token -rotate".
+
+                $ praetor gateway update egress -token-file egress.token
                 $ praetor gateway update edge -cert fullchain.pem -key privkey.pem
             """;
 
@@ -45,7 +49,20 @@ internal sealed class GatewayUpdateCommand : ApiCommand
             return exit;
         }
 
-        var certificate = _certificate.Read() ?? throw new CommandException("Pass -cert and -key.");
+        if (_certificate.Read() is not { } certificate)
+        {
+            return await RequestAsync(
+                context,
+                "Error replacing the ACL token",
+                async client =>
+                    (
+                        await new GatewayTokenChange(client, HostSystem.From(context), name).ApplyAsync(
+                            cancellationToken
+                        )
+                    ).Print(context)
+            );
+        }
+
         certificate.RequireUsable(context.Clock.GetUtcNow());
         var unchanged = CommandOutcome.Unchanged($"the gateway {name} already has this certificate.");
         if (new CertificateFile(HostSystem.From(context), name) is { Exists: true } file)

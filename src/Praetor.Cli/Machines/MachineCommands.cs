@@ -2,7 +2,7 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Machines;
 
-/// <summary>The entries of the command table below <c>machine</c>. The executable adds <c>machine join</c>.</summary>
+/// <summary>The entries of the command table below <c>machine</c>. The executable adds the others.</summary>
 internal static class MachineCommands
 {
     public static IEnumerable<CommandEntry> All(GroupEntry group) =>
@@ -11,6 +11,11 @@ internal static class MachineCommands
                 "machine",
                 "Invites and revokes machines",
                 "Adds machines to a cluster that was created with \"praetor init\", and revokes their access."
+            ),
+            group(
+                "machine ca",
+                "Rotates the servers' CA",
+                "Replaces the CA that \"praetor init\" has created for the servers. The steps are new, trust, use and finish."
             ),
             new("machine invite", "Creates a join token", () => new MachineInviteCommand()),
             new("machine revoke", "Revokes a machine or a join token", () => new MachineRevokeCommand()),

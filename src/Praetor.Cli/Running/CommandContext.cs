@@ -2,6 +2,7 @@ using Microsoft.Win32.SafeHandles;
 using Praetor.Cli.Output;
 using Praetor.Foundation.Aws;
 using Praetor.Foundation.Backups;
+using Praetor.Processes.Self;
 
 namespace Praetor.Cli.Running;
 
@@ -15,6 +16,9 @@ public sealed class CommandContext
     public required CommandOutput Error { get; init; }
 
     public required Stream Input { get; init; }
+
+    /// <summary>Whether a person can type a response. It is a function, because few commands need to know.</summary>
+    public Func<bool> IsInputTerminal { get; init; } = static () => StandardStreams.IsInputTerminal;
 
     /// <summary>Gives an environment variable, or null.</summary>
     public required Func<string, string?> Environment { get; init; }

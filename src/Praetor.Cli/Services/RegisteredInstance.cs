@@ -1,4 +1,4 @@
-using Praetor.Foundation.Ids;
+using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
@@ -17,7 +17,7 @@ internal sealed record RegisteredInstance(AgentService Service, AgentServiceProx
     /// repeated command recognizes the token by this hash.
     /// </summary>
     public static string DeriveFingerprint(string secret) =>
-        secret.Length == 0 ? NoFingerprint : UuidText.Derive($"registered/{secret}");
+        secret.Length == 0 ? NoFingerprint : InstanceAccessors.DeriveFingerprint(secret);
 
     public bool HasOtherToken(string secret) =>
         Service.Meta?.GetValueOrDefault(NewService.MetaKey) != DeriveFingerprint(secret);

@@ -1,6 +1,5 @@
 using Praetor.Cli.Running;
-using Praetor.Foundation.Ids;
-using Praetor.Foundation.Text;
+using Praetor.Foundation.Flags;
 using Praetor.Model.Acl;
 using Praetor.RestClient;
 
@@ -11,7 +10,37 @@ internal static class ServiceTokens
 {
     /// <summary>The accessor ID is derived, so that each command finds the token that another has created.</summary>
     public static string DeriveAccessorId(SetupKind kind, string datacenter, string node, string id) =>
-        UuidText.Derive($"{kind.Noun}/{datacenter}/{NameCase.Lower(node)}/{id}");
+        InstanceAccessors.DeriveFirst(kind.Noun, datacenter, node, id);
+
+    /// <summary>The accessor IDs of the two tokens that an instance has during a rotation.</summary>
+    public static string[] DeriveAccessorIds(SetupKind kind, string datacenter, string node, string id) =>
+        [DeriveAccessorId(kind, datacenter, node, id), InstanceAccessors.DeriveSecond(kind.Noun, datacenter, node, id)];
+
+    /// <summary>Returns the tokens that exist, starting with the newer one.</summary>
+    public static async Task<List<AclToken>> ListAsync(
+        ApiClient client,
+        string[] accessors,
+        CancellationToken cancellationToken
+    )
+    {
+        List<AclToken> tokens = [];
+        foreach (var accessor in accessors)
+        {
+            if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is { } token)
+            {
+                tokens.Add(token);
+            }
+        }
+
+        return [.. tokens.OrderByDescending(static it => it.CreateIndex)];
+    }
+
+    public static GoFlag<bool> AddRotateFlag(GoFlagSet flags) =>
+        flags.AddBool(
+            "rotate",
+            false,
+            "Creates a second token for the instance. The first token stays valid until you delete it."
+        );
 
     /// <summary>The token is global, so that the sidecar can fail over to other datacenters.</summary>
     public static AclToken New(string accessor, INewInstance instance, string node) =>
@@ -32,21 +61,39 @@ internal static class ServiceTokens
         string id,
         INewInstance instance,
         string node,
+        bool rotates,
         CancellationToken cancellationToken
     )
     {
         var datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter;
-        var accessor = DeriveAccessorId(kind, datacenter, node, id);
-        var token = New(accessor, instance, node);
-        if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is { } existing)
+        var accessors = DeriveAccessorIds(kind, datacenter, node, id);
+        var tokens = await ListAsync(client, accessors, cancellationToken);
+        if (rotates && tokens is [_, var older])
         {
-            var advice = $"To replace the token, first run `praetor acl token delete -accessor-id {accessor}`.";
+            throw new CommandException(
+                $"{id} on {node} already has two ACL tokens. To print the newer one, omit -rotate. When the instance uses "
+                    + $"that token, delete the older one with `praetor acl token delete -accessor-id {older.AccessorID}`."
+            );
+        }
+
+        // If both accessor IDs are taken, the token only serves for the comparison.
+        var free = accessors.Except(tokens.Select(static it => it.AccessorID)).FirstOrDefault("");
+        var token = New(free, instance, node);
+        if (tokens is [var existing, ..])
+        {
+            var advice = $"To change that, first run `praetor acl token delete -accessor-id {existing.AccessorID}`.";
             new Differences()
                 .Compare("its permission", DescribePermissions(existing), DescribePermissions(token))
                 .RequireNone($"{id} on {node} already has an ACL token", advice);
-            return Guid.TryParse(existing.SecretID, out _)
-                ? CommandOutcome.Unchanged($"{id} on {node} already has this ACL token. {advice}", existing.SecretID)
-                : throw new CommandException($"Reading the ACL token of {id} on {node} requires acl:write.");
+            if (!rotates)
+            {
+                return Guid.TryParse(existing.SecretID, out _)
+                    ? CommandOutcome.Unchanged(
+                        $"{id} on {node} already has this ACL token. To get a second one, pass -rotate. To revoke it, run `praetor acl token delete -accessor-id {existing.AccessorID}`.",
+                        existing.SecretID
+                    )
+                    : throw new CommandException($"Reading the ACL token of {id} on {node} requires acl:write.");
+            }
         }
 
         await client.Acl.Tokens.CreateAsync(token, cancellationToken);

@@ -9,12 +9,14 @@ internal sealed class ServicesTokenCommand : ApiCommand
 {
     private readonly GoFlag<string> _id;
     private readonly GoFlag<string> _node;
+    private readonly GoFlag<bool> _rotates;
 
     public ServicesTokenCommand()
         : base(HttpFlagKinds.Client)
     {
         _id = Flags.AddString("id", "", "The ID of the instance. The default is the service name.");
         _node = Flags.AddString("node", "", "The `name` of the node on which the instance will run. Required.");
+        _rotates = ServiceTokens.AddRotateFlag(Flags);
     }
 
     protected override string Usage => "praetor services token NAME [options]";
@@ -30,7 +32,12 @@ internal sealed class ServicesTokenCommand : ApiCommand
             They do not limit where the token works. If the token exists already, the
             command prints the same secret again.
 
+            To replace a token, create a second one with -rotate, and run "services update"
+            with it on the service's host. Without -rotate, the command then prints the
+            newer token.
+
                 $ praetor services token web -node app-1
+                $ praetor services token web -node app-1 -rotate
             """;
 
     protected override bool LocksHost => true;
@@ -69,7 +76,7 @@ internal sealed class ServicesTokenCommand : ApiCommand
                             client,
                             service,
                             _node.Value,
-                            rotates: false,
+                            _rotates.Value,
                             cancellationToken
                         )
                         ?? await ServiceTokens.CreateForNodeAsync(
@@ -78,6 +85,7 @@ internal sealed class ServicesTokenCommand : ApiCommand
                             service.Id,
                             service,
                             _node.Value,
+                            _rotates.Value,
                             cancellationToken
                         );
                     return outcome.Print(context);

@@ -15,6 +15,7 @@ internal sealed class SettingsBackupsCommand : ApiCommand
     private readonly GoFlag<bool> _encrypts;
     private readonly GoFlag<string> _kmsKey;
     private readonly GoFlag<bool> _resumes;
+    private readonly GoFlag<bool> _unencrypted;
     private readonly S3Flags _s3;
 
     public SettingsBackupsCommand()
@@ -37,6 +38,11 @@ internal sealed class SettingsBackupsCommand : ApiCommand
             false,
             "Resumes the backups that \"praetor init -restore\" has paused. The plan stays the same, so pass no location."
         );
+        _unencrypted = Flags.AddBool(
+            "unencrypted",
+            false,
+            "Accepts that the backups reach S3 without being encrypted for the recovery key."
+        );
         _s3 = new S3Flags(Flags, hasCredentials: false);
     }
 
@@ -48,6 +54,10 @@ internal sealed class SettingsBackupsCommand : ApiCommand
             is a path on the servers. The cluster does not store credentials, so each
             server needs its own credentials for S3. This command requires
             operator:read, and acl:write because a backup contains all ACL tokens.
+
+            In a cluster with a recovery key, a new S3 location needs either
+            "praetor settings backup-encryption on" or -unencrypted. On a terminal, the
+            command asks for the recovery key, and turns the encryption on.
 
                 $ praetor settings backups /var/backups/consul
                 $ praetor settings backups -interval 6h -aws-s3-region eu-west-1 s3://backups/dc1
@@ -109,7 +119,7 @@ internal sealed class SettingsBackupsCommand : ApiCommand
         return ExitCodes.Success;
     }
 
-    private static async Task<int> StoreAsync(
+    private async Task<int> StoreAsync(
         CommandContext context,
         ApiClient client,
         StoredBackupPlan plan,
@@ -117,14 +127,35 @@ internal sealed class SettingsBackupsCommand : ApiCommand
     )
     {
         var before = await client.Settings.BackupsAsync(cancellationToken);
-        if (before.Plan == plan)
+        if (_unencrypted.Value && before.Encrypted)
+        {
+            throw new CommandException(
+                "Nothing was changed, because backups are encrypted. Omit -unencrypted, or first run `praetor settings backup-encryption off`."
+            );
+        }
+
+        var isUnaccepted =
+            plan.ToPlan()?.Place is { Bucket.Length: > 0 } remote && before.UnencryptedLocation != remote.ToString();
+        if (before.Plan == plan && !(_unencrypted.Value && isUnaccepted))
         {
             return CommandOutcome
                 .Unchanged("the cluster already has this plan.", SettingsText.Format(before))
                 .Print(context);
         }
 
-        await client.Settings.SetBackupsAsync(plan, cancellationToken);
+        var isNewLocation = (plan.Location, plan.Endpoint) != (before.Plan.Location, before.Plan.Endpoint);
+        if (
+            BackupPlace.IsInS3(plan.Location)
+            && isNewLocation
+            && !_unencrypted.Value
+            && before is { CanEncrypt: true, Encrypted: false }
+        )
+        {
+            await TurnEncryptionOnAsync(context, client, cancellationToken);
+            before = before with { Encrypted = true };
+        }
+
+        await client.Settings.SetBackupsAsync(plan, _unencrypted.Value, cancellationToken);
         context.Output.WriteLine(SettingsText.Format(before with { Plan = plan }));
         context.Output.WriteLine(
             plan.Location.Length > 0
@@ -132,6 +163,29 @@ internal sealed class SettingsBackupsCommand : ApiCommand
                 : $"To stop the warning about late backups, run `praetor kv delete {GoodBackup.Key}`."
         );
         return ExitCodes.Success;
+    }
+
+    /// <exception cref="CommandException">No person can supply the recovery key.</exception>
+    private static async Task TurnEncryptionOnAsync(
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!context.Error.IsTerminal || !context.IsInputTerminal())
+        {
+            throw new CommandException(
+                "Nothing was changed, because the backups would leave the servers unencrypted, and contain every ACL token.\n"
+                    + "First run `praetor settings backup-encryption on < recovery.key`, or pass -unencrypted."
+            );
+        }
+
+        context.Error.WriteLine(
+            "Backups contain every ACL token. To encrypt them, paste the recovery key. Otherwise press Ctrl-C, and pass -unencrypted."
+        );
+        var key = await RecoveryKeyInput.ReadAsync(context, cancellationToken);
+        await client.Settings.SetBackupEncryptionAsync(key.Public, cancellationToken);
+        context.Output.WriteLine(SettingsBackupEncryptionCommand.TurnedOn);
     }
 
     private StoredBackupPlan PlanAt(string location) =>

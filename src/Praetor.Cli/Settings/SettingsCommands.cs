@@ -12,6 +12,11 @@ internal static class SettingsCommands
                 "Changes the settings that the cluster stores",
                 "Changes the settings that the cluster stores. An agent's own configuration takes precedence."
             ),
+            new(
+                "settings backup-encryption",
+                "Turns the encryption of backups on or off",
+                () => new SettingsBackupEncryptionCommand()
+            ),
             new("settings backups", "Sets the plan for automatic backups", () => new SettingsBackupsCommand()),
             new(
                 "settings external-checks",

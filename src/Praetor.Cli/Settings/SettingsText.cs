@@ -17,6 +17,7 @@ internal static class SettingsText
             backups.LocalLocation.Length == 0
                 ? $"Backups: {stored}"
                 : $"Backups: {stored}. The leader's configuration overrides this with backups to {backups.LocalLocation}";
+        line += backups.Encrypted ? ". Backups are encrypted for the recovery key" : "";
         return backups.Paused ? $"{line}. Backups are paused until you run `praetor settings backups -resume`" : line;
     }
 

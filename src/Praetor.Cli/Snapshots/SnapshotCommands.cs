@@ -14,6 +14,7 @@ internal static class SnapshotCommands
             ),
             new("snapshot agent", "Takes backups at an interval", () => new SnapshotAgentCommand()),
             new("snapshot decode", "Shows the records of a snapshot as JSON", () => new SnapshotDecodeCommand()),
+            new("snapshot decrypt", "Decrypts a backup with the recovery key", () => new SnapshotDecryptCommand()),
             new("snapshot inspect", "Summarizes the contents of a snapshot", () => new SnapshotInspectCommand()),
             new("snapshot list", "Lists the backups in a directory or an S3 bucket", () => new SnapshotListCommand()),
             new("snapshot restore", "Restores a snapshot", () => new SnapshotRestoreCommand()),

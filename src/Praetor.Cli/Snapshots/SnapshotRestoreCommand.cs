@@ -12,6 +12,7 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
 {
     private readonly S3Flags _s3;
     private readonly GoFlag<bool> _force;
+    private readonly GoFlag<bool> _allowsRevoked;
 
     public SnapshotRestoreCommand()
         : base(HttpFlagKinds.Server)
@@ -21,6 +22,11 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
             "force",
             false,
             "Restores a snapshot with another trust domain, which a cluster from \"praetor init\" otherwise rejects."
+        );
+        _allowsRevoked = Flags.AddBool(
+            "allow-revoked-tokens",
+            false,
+            "Restores a snapshot from before \"acl token revoke-older\". The tokens that it has deleted work again."
         );
     }
 
@@ -96,7 +102,11 @@ internal sealed class SnapshotRestoreCommand : ApiCommand
             "Error restoring snapshot",
             async client =>
             {
-                var restoring = client.Snapshots.RestoreAsync(archive, _force.Value, cancellationToken);
+                var restoring = client.Snapshots.RestoreAsync(
+                    archive,
+                    (_force.Value, _allowsRevoked.Value),
+                    cancellationToken
+                );
                 await ProgressLine.ShowAsync(
                     context,
                     restoring,

@@ -4,6 +4,7 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.ExternalChecks;
+using Praetor.Model.Recovery;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
 
@@ -12,12 +13,14 @@ namespace Praetor.Http.Settings;
 /// <summary>The cluster settings for backups and for external checks.</summary>
 internal sealed class SettingsEndpoints(ApiAgent agent)
 {
+    private const string KeyParameters = "dc public-key ca-fingerprint";
+
     public IEnumerable<Route> Routes =>
         [
             new(
                 "GET PUT /v1/praetor/backup-plan",
                 Scope.Namespace,
-                Common.Read,
+                $"{Common.Read} unencrypted",
                 exchange =>
                     exchange.Method == "PUT"
                         ? SetAsync<StoredBackupPlan>(exchange, static it => it.Fault(), StoreAsync)
@@ -31,6 +34,24 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
                 ConsulPaths = static _ => ["/v1/snapshot"],
             },
             new("PUT /v1/praetor/backup-plan/recovery-key", Scope.Namespace, "dc public-key", SetRecoveryKeyAsync)
+            {
+                ConsulPaths = static _ => ["/v1/snapshot"],
+            },
+            new(
+                "PUT /v1/praetor/backup-plan/next-recovery-key",
+                Scope.Namespace,
+                KeyParameters,
+                it => SendKeyAsync(it, SettingsMethods.SetNextRecoveryKey)
+            )
+            {
+                ConsulPaths = static _ => ["/v1/snapshot"],
+            },
+            new(
+                "PUT DELETE /v1/praetor/backup-plan/encryption",
+                Scope.Namespace,
+                KeyParameters,
+                it => SendKeyAsync(it, SettingsMethods.SetBackupEncryption)
+            )
             {
                 ConsulPaths = static _ => ["/v1/snapshot"],
             },
@@ -88,6 +109,7 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
             Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
             Plan = plan,
+            AllowsUnencrypted = exchange.Query.Get("unencrypted") == "true",
         };
         var result = await agent.Server.CallAsync(SettingsMethods.SetBackupPlan, request, exchange.Aborted);
         await exchange.RespondWithErrorOrTrueAsync(result.Error);
@@ -115,6 +137,30 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
         };
         var result = await agent.Server.CallAsync(SettingsMethods.SetBackupsPaused, request, exchange.Aborted);
         await exchange.RespondWithErrorOrTrueAsync(result.Error);
+    }
+
+    private async ValueTask SendKeyAsync(ApiExchange exchange, RpcMethod<KnownKeyRequest, EmptyReply> method)
+    {
+        var key = new PublicRecoveryKey
+        {
+            PublicKey = exchange.Query.Get("public-key"),
+            CAFingerprint = exchange.Query.Get("ca-fingerprint"),
+        };
+        var request = new KnownKeyRequest
+        {
+            Datacenter = ReadOptions.GetDatacenter(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Key = exchange.Method == "PUT" ? key : null,
+        };
+        var error = (await agent.Server.CallAsync(method, request, exchange.Aborted)).Error;
+        await exchange.RespondWithErrorOrTrueAsync(
+            error is { IsUnknownMethod: true }
+                ? error with
+                {
+                    Text = "this setting needs Praetor 1.1 on all servers. Upgrade the servers first",
+                }
+                : error
+        );
     }
 
     private async ValueTask SetRecoveryKeyAsync(ApiExchange exchange)

@@ -13,7 +13,12 @@ namespace Praetor.Http.Snapshots;
 internal sealed class SnapshotEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
-        [new("GET PUT /v1/snapshot", Scope.Global, "dc stale force", RespondAsync) { Admission = Admission.Exempt }];
+        [
+            new("GET PUT /v1/snapshot", Scope.Global, "dc stale force allow-revoked-tokens", RespondAsync)
+            {
+                Admission = Admission.Exempt,
+            },
+        ];
 
     private ValueTask RespondAsync(ApiExchange exchange)
     {
@@ -23,6 +28,7 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
             Token = exchange.Token,
             AllowStale = exchange.Query.IsOn("stale"),
             PraetorForce = exchange.Query.Get("force") == "true",
+            PraetorAllowRevokedTokens = exchange.Query.Get("allow-revoked-tokens") == "true",
         };
         return exchange.Method == "GET"
             ? SaveAsync(exchange, request with { Op = SnapshotOp.Save })

@@ -56,6 +56,11 @@ public sealed partial record AgentReport
     /// <summary>Whether this server has a backup plan that is paused.</summary>
     public bool BackupsPaused { get; init; }
 
+    /// <summary>Whether backups leave the host unencrypted, although no operator has accepted that.</summary>
+    [JsonField(Ignore = true)]
+    [WireField(OmitEmpty = true)]
+    public bool BackupsUnencrypted { get; init; }
+
     /// <summary>Whether the cluster's recovery key was created for another CA than that of this server.</summary>
     public bool RecoveryKeyUnusable { get; init; }
 

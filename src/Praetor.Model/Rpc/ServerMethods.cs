@@ -16,6 +16,7 @@ using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Peerings;
 using Praetor.Model.PreparedQueries;
+using Praetor.Model.Rotation;
 using Praetor.Model.Sessions;
 using Praetor.Model.Settings;
 using Praetor.Model.Transactions;
@@ -55,6 +56,7 @@ public static class ServerMethods
         .. PreparedQueryMethods.Family.Methods,
         .. SessionMethods.Family.Methods,
         .. SettingsMethods.Family.Methods,
+        .. RotationMethods.Family.Methods,
         .. StatusMethods.Family.Methods,
         .. TopologyMethods.Family.Methods,
         .. TxnMethods.Family.Methods,

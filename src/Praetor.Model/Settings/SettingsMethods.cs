@@ -36,6 +36,18 @@ public static class SettingsMethods
         PublicRecoveryKey
     >("Praetor.SetRecoveryKey", MethodTraits.Write);
 
+    /// <summary>Stores the recovery key for the CA that will replace the servers' CA.</summary>
+    public static readonly RpcMethod<KnownKeyRequest, EmptyReply> SetNextRecoveryKey = Family.Add<
+        KnownKeyRequest,
+        EmptyReply
+    >("Praetor.SetNextRecoveryKey", MethodTraits.Write);
+
+    /// <summary>Turns the encryption on if the request has the cluster's recovery key, and off if it has no key.</summary>
+    public static readonly RpcMethod<KnownKeyRequest, EmptyReply> SetBackupEncryption = Family.Add<
+        KnownKeyRequest,
+        EmptyReply
+    >("Praetor.SetBackupEncryption", MethodTraits.Write);
+
     public static readonly RpcMethod<DCSpecificRequest, ExternalChecksReply> GetExternalChecks = Family.Add<
         DCSpecificRequest,
         ExternalChecksReply
@@ -69,6 +81,10 @@ public sealed partial record BackupPlanRequest : WriteRequest, IServerRequest
     public string Datacenter { get; init; } = "";
 
     public StoredBackupPlan Plan { get; init; } = StoredBackupPlan.Empty;
+
+    /// <summary>Whether the operator accepts unencrypted backups at the plan's location.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool AllowsUnencrypted { get; init; }
 }
 
 [WireRecord]
@@ -85,4 +101,13 @@ public sealed partial record RecoveryKeyRequest : WriteRequest, IServerRequest
     public string Datacenter { get; init; } = "";
 
     public string PublicKey { get; init; } = "";
+}
+
+/// <summary>A request with the public part of a recovery key that the operator has.</summary>
+[WireRecord]
+public sealed partial record KnownKeyRequest : WriteRequest, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    public PublicRecoveryKey? Key { get; init; }
 }

@@ -104,4 +104,13 @@ public sealed partial record BackupSettings
 
     /// <summary>The public half of the recovery key. It is empty if the cluster has no usable recovery key.</summary>
     public string RecoveryPublicKey { get; init; } = "";
+
+    /// <summary>Whether the leader encrypts its backups for the recovery key.</summary>
+    public bool Encrypted { get; init; }
+
+    /// <summary>Whether the cluster has a recovery key and cluster version 2, which the encryption needs.</summary>
+    public bool CanEncrypt { get; init; }
+
+    /// <summary>The remote location at which an operator has accepted unencrypted backups, or an empty string.</summary>
+    public string UnencryptedLocation { get; init; } = "";
 }

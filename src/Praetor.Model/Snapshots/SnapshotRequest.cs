@@ -23,6 +23,10 @@ public sealed partial record SnapshotRequest
     /// <summary>Whether a restore may change the trust domain. Consul does not send this field, and ignores it.</summary>
     [WireField(OmitEmpty = true)]
     public bool PraetorForce { get; init; }
+
+    /// <summary>Whether a restore may bring back tokens that <c>revoke-older</c> has deleted.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool PraetorAllowRevokedTokens { get; init; }
 }
 
 /// <summary>What a <see cref="SnapshotRequest"/> asks for.</summary>

@@ -19,7 +19,7 @@ namespace Praetor.Platform.Tls;
 /// <see cref="AgentCertificates"/> then loads it.
 /// </summary>
 /// <param name="files">Names the CA file and the file to write.</param>
-/// <param name="caKey">The key of the first CA certificate, in PEM.</param>
+/// <param name="caKey">The key of one of the CA certificates, in PEM.</param>
 /// <param name="names">The DNS names of the certificate.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">Gets each renewal and failure.</param>
@@ -40,6 +40,24 @@ public sealed partial class ServerCertificate(
 
     /// <summary>The IP addresses of the certificate, for clients of HTTPS.</summary>
     public IReadOnlyList<IPAddress> Addresses { get; init; } = [];
+
+    /// <summary>Returns the certificate that matches the key, together with that key. Null if there is none.</summary>
+    public static X509Certificate2? FindCA(IEnumerable<string> pems, string key)
+    {
+        foreach (var pem in pems)
+        {
+            try
+            {
+                return KeyPair.FromPem(pem, key);
+            }
+            catch (CryptographicException)
+            {
+                // During a rotation, the file also has the certificate of the other CA.
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Renews the certificate whenever it is due, until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -62,7 +80,10 @@ public sealed partial class ServerCertificate(
                 await HostFile.ReadAllTextAsync(files.CAFile, CancellationToken.None),
                 time.GetUtcNow()
             );
-            using var ca = new AgentCA(KeyPair.FromPem(caCertificates, caKey));
+            using var ca = new AgentCA(
+                FindCA(CertificateTrust.FromPem(caCertificates)?.Pems ?? [], caKey)
+                    ?? throw new CryptographicException("no certificate in the CA file matches the CA's private key")
+            );
             if (IsDue(ca, now))
             {
                 await IssueAsync(ca, now);

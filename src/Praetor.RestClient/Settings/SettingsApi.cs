@@ -22,8 +22,26 @@ public sealed class SettingsApi
     public async Task<BackupSettings> BackupsAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get(BackupPath), cancellationToken)).Record<BackupSettings>().Value;
 
-    public Task SetBackupsAsync(StoredBackupPlan plan, CancellationToken cancellationToken) =>
-        PutAsync(BackupPath, GoJson.Encode(plan, GoJson.Compact), cancellationToken);
+    /// <param name="allowsUnencrypted">Whether the operator accepts unencrypted backups at the plan's location.</param>
+    public async Task SetBackupsAsync(
+        StoredBackupPlan plan,
+        bool allowsUnencrypted,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ApiRequest
+            .Put(BackupPath, GoJson.Encode(plan, GoJson.Compact))
+            .WithIf(allowsUnencrypted, "unencrypted", "true");
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
+
+    /// <param name="key">The cluster's recovery key, or null to turn the encryption off.</param>
+    public Task SetBackupEncryptionAsync(PublicRecoveryKey? key, CancellationToken cancellationToken) =>
+        SendKeyAsync("encryption", key, cancellationToken);
+
+    /// <summary>Stores the recovery key that applies once the leader has the CA that the key names.</summary>
+    public Task SetNextRecoveryKeyAsync(PublicRecoveryKey key, CancellationToken cancellationToken) =>
+        SendKeyAsync("next-recovery-key", key, cancellationToken);
 
     public async Task SetBackupsPausedAsync(bool isPaused, CancellationToken cancellationToken)
     {
@@ -56,6 +74,14 @@ public sealed class SettingsApi
 
     public Task SetExternalChecksAsync(ExternalCheckSetting setting, CancellationToken cancellationToken) =>
         PutAsync(ExternalChecksPath, GoJson.Encode(setting, GoJson.Compact), cancellationToken);
+
+    private async Task SendKeyAsync(string name, PublicRecoveryKey? key, CancellationToken cancellationToken)
+    {
+        var request = new ApiRequest(key is null ? HttpMethod.Delete : HttpMethod.Put, $"{BackupPath}/{name}")
+            .WithAny("public-key", key?.PublicKey ?? "")
+            .WithAny("ca-fingerprint", key?.CAFingerprint ?? "");
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
 
     private async Task PutAsync(string path, byte[] body, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Put(path, body), cancellationToken)).RequireOk();

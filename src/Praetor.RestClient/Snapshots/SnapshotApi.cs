@@ -17,9 +17,19 @@ public sealed class SnapshotApi
 
     /// <summary>Replaces the state by that of an archive.</summary>
     /// <param name="isForced">Whether a cluster from <c>init</c> accepts a snapshot of another cluster.</param>
-    public async Task RestoreAsync(Stream archive, bool isForced, CancellationToken cancellationToken)
+    public Task RestoreAsync(Stream archive, bool isForced, CancellationToken cancellationToken) =>
+        RestoreAsync(archive, (isForced, AllowsRevokedTokens: false), cancellationToken);
+
+    /// <summary>Can also restore a snapshot from before <c>acl token revoke-older</c>.</summary>
+    public async Task RestoreAsync(
+        Stream archive,
+        (bool IsForced, bool AllowsRevokedTokens) options,
+        CancellationToken cancellationToken
+    )
     {
-        var request = new ApiRequest(HttpMethod.Put, Path) { BodyStream = archive }.WithIf(isForced, "force", "true");
+        var request = new ApiRequest(HttpMethod.Put, Path) { BodyStream = archive }
+            .WithIf(options.IsForced, "force", "true")
+            .WithIf(options.AllowsRevokedTokens, "allow-revoked-tokens", "true");
         (await _transport.SendAsync(request, cancellationToken)).RequireOk();
     }
 }

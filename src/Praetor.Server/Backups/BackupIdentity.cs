@@ -1,10 +1,13 @@
 using System.Security.Cryptography;
 using System.Text;
 using Praetor.Consensus;
+using Praetor.Foundation.Backups;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Recovery;
+using Praetor.Model.Versions;
+using Praetor.Server.Rotation;
 using Praetor.State;
 
 namespace Praetor.Server.Backups;
@@ -13,6 +16,12 @@ namespace Praetor.Server.Backups;
 internal sealed class BackupIdentity(StateStore store, ServerSettings settings, ServerSeams seams)
 {
     public const string MetadataKey = "praetor-recovery-key";
+
+    /// <summary>
+    /// A CA from <c>machine ca new</c> has its own record, whose key ends in the CA's fingerprint. During a rotation, the
+    /// leadership can thus move between servers with different CAs.
+    /// </summary>
+    public const string KeyPrefixForCA = "praetor-recovery-key/";
 
     /// <summary>
     /// Null if the cluster has no recovery key for this server's CA. For example, a snapshot of another cluster brings
@@ -29,14 +38,27 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
     public string? CAFingerprint =>
         seams is { CAKey: { } key, Lan.PrimaryKey: not null } ? RecoveryKey.ComputeFingerprint(key) : null;
 
-    private string? Stored => store.View().SystemMetadata(null, MetadataKey).Value?.Value;
+    private string? Stored => Read(KeyPrefixForCA + CAFingerprint) ?? Read(MetadataKey);
 
-    public static SystemMetadataRequest BuildCommand(PublicRecoveryKey key) =>
-        new()
-        {
-            Op = "upsert",
-            Entry = new() { Key = MetadataKey, Value = $"{key.PublicKey} {key.CAFingerprint}" },
-        };
+    public static SystemMetadataRequest BuildCommandForCA(PublicRecoveryKey key) =>
+        BuildCommand(KeyPrefixForCA + key.CAFingerprint, key);
+
+    /// <summary>Replaces the record that this server prefers.</summary>
+    public SystemMetadataRequest BuildCommand(PublicRecoveryKey key) =>
+        Read(KeyPrefixForCA + key.CAFingerprint) is null ? BuildCommand(MetadataKey, key) : BuildCommandForCA(key);
+
+    /// <summary>Whether the cluster has what the encryption of backups needs.</summary>
+    public bool CanEncrypt(StateView state) =>
+        PublicKey is not null && state.ClusterVersion.Version >= ClusterVersions.V2;
+
+    /// <summary>Creates the envelope of an encrypted backup. A backup never falls back to plaintext.</summary>
+    /// <exception cref="IOException">The public key is null.</exception>
+    public AgeEnvelope CreateEnvelope(string? publicKey) =>
+        publicKey is not null && seams.Entropy is { } entropy
+            ? AgeHeader.Create(publicKey, entropy)
+            : throw new IOException(
+                "backups must be encrypted, but the cluster has no usable recovery key. Run `praetor settings recovery-key -replace`"
+            );
 
     /// <summary>
     /// Hashes the keys whose rotation makes earlier backups unusable for a recovery. Returns an empty string if there
@@ -56,15 +78,16 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
             seams.Lan.PrimaryKey,
             .. seams.Lan.Keys.Order(StringComparer.Ordinal),
             .. seams.Tls().CACertificates,
+            .. Read(TokenCutoff.MetadataKey) is { } cutoff ? [cutoff] : Array.Empty<string>(),
         ];
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(' ', keys))));
     }
 
     /// <summary>The content of the snapshot's identity file; null without a recovery key.</summary>
     /// <param name="peers">Only Raft peers are listed, because any member can claim to be a server in gossip.</param>
-    public byte[]? Seal(byte[] snapshotHash, ServerConfiguration peers)
+    public byte[]? Seal(string? publicKey, byte[] snapshotHash, ServerConfiguration peers)
     {
-        if (PublicKey is not { } publicKey || seams is not { CAKey: { } caKey, Entropy: { } entropy })
+        if (publicKey is null || seams is not { CAKey: { } caKey, Entropy: { } entropy })
         {
             return null;
         }
@@ -93,4 +116,13 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
         };
         return IdentityFile.Seal(identity, publicKey, snapshotHash, entropy);
     }
+
+    private static SystemMetadataRequest BuildCommand(string metadataKey, PublicRecoveryKey key) =>
+        new()
+        {
+            Op = "upsert",
+            Entry = new() { Key = metadataKey, Value = $"{key.PublicKey} {key.CAFingerprint}" },
+        };
+
+    private string? Read(string key) => store.View().SystemMetadata(null, key).Value?.Value;
 }

@@ -54,6 +54,9 @@ internal sealed partial class BackupPlanHandlers(
                         LocalLocation = settings.Backups?.Place.ToString() ?? "",
                         Paused = BackupPlans.IsPaused(state, watch: null),
                         RecoveryPublicKey = identity.PublicKey ?? "",
+                        Encrypted = BackupPlans.IsEncrypted(state, watch: null),
+                        CanEncrypt = identity.CanEncrypt(state),
+                        UnencryptedLocation = BackupPlans.ReadUnencryptedLocation(state),
                     },
                 };
             },
@@ -83,6 +86,16 @@ internal sealed partial class BackupPlanHandlers(
         if (request.Plan.ToPlan()?.Place is { Bucket: "" } place && !Path.IsPathRooted(place.DirectoryPath))
         {
             return RpcError.Invalid("the location must be an absolute path on the servers' operating system");
+        }
+
+        if (
+            request.AllowsUnencrypted
+            && request.Plan.ToPlan()?.Place is { Bucket.Length: > 0 } accepted
+            && (await StoreAsync(BackupPlans.BuildUnencryptedCommand(accepted), caller, cancellationToken)).Error
+                is { } error
+        )
+        {
+            return error;
         }
 
         return await StoreAsync(BackupPlans.BuildCommand(request.Plan), caller, cancellationToken);
@@ -127,7 +140,7 @@ internal sealed partial class BackupPlanHandlers(
 
         // A client that disconnects must not keep the change out of the log.
         cancellationToken.ThrowIfCancellationRequested();
-        if ((await StoreAsync(BackupIdentity.BuildCommand(key), caller, CancellationToken.None)).Error is { } error)
+        if ((await StoreAsync(identity.BuildCommand(key), caller, CancellationToken.None)).Error is { } error)
         {
             return error;
         }

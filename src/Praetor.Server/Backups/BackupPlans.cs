@@ -19,6 +19,10 @@ internal static class BackupPlans
     // The pause is not a field of the stored plan, because it also applies to a plan in a server's configuration.
     public const string PausedKey = "praetor-backups-paused";
 
+    // The place at which an operator has accepted unencrypted backups. This is not a field of the stored plan either,
+    // because Praetor 1.0 takes no backups if the plan has an unknown field.
+    public const string UnencryptedKey = "praetor-backups-unencrypted";
+
     /// <summary>The plan of the server's configuration, or else the stored plan; null for no backups.</summary>
     public static BackupPlan? Find(ServerSettings settings, StateView state, WatchSet? watch) =>
         settings.Backups ?? StoredIn(state, watch).Plan.ToPlan();
@@ -40,6 +44,33 @@ internal static class BackupPlans
 
     public static bool IsPaused(StateView state, WatchSet? watch) =>
         state.SystemMetadata(watch, PausedKey).Value is not null;
+
+    public static bool IsEncrypted(StateView state, WatchSet? watch) =>
+        state.SystemMetadata(watch, BackupEncryption.MetadataKey).Value is not null;
+
+    /// <summary>The result of <see cref="BackupPlace.ToString"/> for the accepted place, or an empty string.</summary>
+    public static string ReadUnencryptedLocation(StateView state) =>
+        state.SystemMetadata(null, UnencryptedKey).Value?.Value ?? "";
+
+    /// <summary>Whether the backups leave the host in plaintext, although no operator has accepted that.</summary>
+    public static bool IsExposed(BackupPlan? plan, StateView state) =>
+        plan is { Place.Bucket.Length: > 0 }
+        && !IsEncrypted(state, watch: null)
+        && ReadUnencryptedLocation(state) != plan.Place.ToString();
+
+    public static SystemMetadataRequest BuildEncryptionCommand(bool isOn) =>
+        new()
+        {
+            Op = isOn ? "upsert" : "delete",
+            Entry = new() { Key = BackupEncryption.MetadataKey, Value = "on" },
+        };
+
+    public static SystemMetadataRequest BuildUnencryptedCommand(BackupPlace place) =>
+        new()
+        {
+            Op = "upsert",
+            Entry = new() { Key = UnencryptedKey, Value = place.ToString() },
+        };
 
     public static SystemMetadataRequest BuildPauseCommand(bool isPaused) =>
         new()

@@ -7,11 +7,13 @@ internal static class BackupsFeature
 {
     public static LeaderBackups AddTo(ServerCore core, SnapshotHandlers snapshots)
     {
+        var identity = new BackupIdentity(core.Store, core.Settings, core.Seams);
+        new BackupKeyHandlers(core.Proposals, core.Directory, identity, core.Settings, core.Seams).AddTo(core.Methods);
         new BackupPlanHandlers(
             core.Proposals,
             core.Queries,
             core.Directory,
-            new BackupIdentity(core.Store, core.Settings, core.Seams),
+            identity,
             core.Settings,
             core.Logger<BackupPlanHandlers>()
         ).AddTo(core.Methods);

@@ -113,7 +113,7 @@ internal sealed partial class LeaderBackups(
             var state = store.View();
             var job =
                 !BackupPlans.IsPaused(state, watch) && BackupPlans.Find(settings, state, watch) is { } plan
-                    ? RunJobAsync(plan, storeOf, outdated)
+                    ? RunJobAsync(plan, BackupPlans.IsEncrypted(state, watch), storeOf, outdated)
                     : Task.CompletedTask;
             await watch.WaitAsync(outdated.Token);
             outdated.Cancel();
@@ -124,6 +124,7 @@ internal sealed partial class LeaderBackups(
 
     private async Task RunJobAsync(
         BackupPlan plan,
+        bool isEncrypted,
         Func<BackupPlace, IBackupStore> storeOf,
         CancellationTokenSource outdated
     )
@@ -135,9 +136,13 @@ internal sealed partial class LeaderBackups(
             LogPlan(logger, plan.Place, GoDuration.From(plan.Interval));
             var last = BackupRecords.Last(settings, store.View());
             var identity = new BackupIdentity(store, settings, seams);
+
+            // Both files of an encrypted backup must have the same key, even if the key is replaced between them.
+            string? recipient = null;
             _job = new BackupJob(plan, files, this, seams.Time)
             {
-                SealIdentity = hash => identity.Seal(hash, raft.View.Configuration),
+                CreateEnvelope = isEncrypted ? () => identity.CreateEnvelope(recipient = identity.PublicKey) : null,
+                SealIdentity = hash => identity.Seal(recipient ?? identity.PublicKey, hash, raft.View.Configuration),
                 HashKeys = identity.HashKeys,
             };
             await _job.RunAsync(last, failuresMax: 0, outdated.Token);

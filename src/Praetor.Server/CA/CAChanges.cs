@@ -128,6 +128,41 @@ internal sealed partial class CAChanges(
         );
     }
 
+    /// <summary>Removes the inactive root certificates, and returns their IDs.</summary>
+    /// <param name="validate">Gets the active root certificate, if there is something to remove.</param>
+    /// <exception cref="CAException">The validation or the write has failed.</exception>
+    public async ValueTask<IReadOnlyList<string>> DropOldRootsAsync(
+        Func<CARoot, RpcError?> validate,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
+    {
+        await _turn.AcquireAsync(cancellationToken);
+        try
+        {
+            var state = store.ReadNewest();
+            var active = state.Active ?? throw new CAException(RpcError.CANotInitialized);
+            var isActive = state.Roots.ToLookup(static it => it.Value.Active);
+            if (!isActive[false].Any())
+            {
+                return [];
+            }
+
+            if (validate(active) is { } fault)
+            {
+                throw new CAException(fault);
+            }
+
+            await store.SetAsync(state, [.. isActive[true]], configuration: null, author, CancellationToken.None);
+            LogDropped(logger, active.ID);
+            return [.. isActive[false].Select(static it => it.Value.ID)];
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
     /// <summary>Waits until all CA changes in progress have finished.</summary>
     public async ValueTask EndedAsync(CancellationToken cancellationToken)
     {
@@ -322,6 +357,9 @@ internal sealed partial class CAChanges(
         "the certificate authority signs with a new certificate: root={Root} signing_key_id={KeyId}"
     )]
     private static partial void LogSigningKey(ILogger logger, string root, string keyId);
+
+    [LoggerMessage(LogLevel.Information, "Dropped all root certificates except the active one: root={Root}")]
+    private static partial void LogDropped(ILogger logger, string root);
 
     [LoggerMessage(
         LogLevel.Warning,

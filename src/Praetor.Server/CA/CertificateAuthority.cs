@@ -51,6 +51,8 @@ internal sealed class CertificateAuthority
 
     public LeafSigner Leaves { get; }
 
+    public CAChanges Changes => _changes;
+
     public void Observe(Meter meter) => CAMetrics.Observe(meter, _store, _seams.Certificates, _seams.Time);
 
     public void AddTo(MethodTable methods, BlockingQuery queries)

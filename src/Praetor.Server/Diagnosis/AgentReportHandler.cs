@@ -44,6 +44,7 @@ internal sealed class AgentReportHandler(
 
         var plan = BackupPlans.Find(settings, store.View(), watch: null);
         var backup = BackupRecords.Last(settings, store.View());
+        var identity = new BackupIdentity(store, settings, seams);
         return report with
         {
             LastBackup = backup is null
@@ -53,7 +54,8 @@ internal sealed class AgentReportHandler(
                     Nanoseconds = 0,
                 },
             BackupsPaused = plan is not null && BackupPlans.IsPaused(store.View(), watch: null),
-            RecoveryKeyUnusable = new BackupIdentity(store, settings, seams).HasUnusableKey,
+            BackupsUnencrypted = BackupPlans.IsExposed(plan, store.View()) && identity.CanEncrypt(store.View()),
+            RecoveryKeyUnusable = identity.HasUnusableKey,
             BackupInterval = GoDuration.From(
                 plan?.Interval ?? BackupRecords.FindSnapshotAgentRecord(store.View())?.Interval ?? TimeSpan.Zero
             ),

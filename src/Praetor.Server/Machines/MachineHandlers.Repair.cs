@@ -25,6 +25,8 @@ internal sealed partial class MachineHandlers
             return TurnedOff;
         }
 
+        node = node with { AgentToken = ChooseSecret(request.Node, node) };
+
         // The token is found in any case of the name, but it permits only the name in lowercase.
         var keepsToken = ObjectNames.IsIdentity(request.Node) && IsAgentToken(node.AgentToken, request.Node);
         var fault = keepsToken ? ValidateAddress(request.Node, node) : Authorize(request, store.View());
@@ -40,6 +42,18 @@ internal sealed partial class MachineHandlers
             Servers = [.. AutoConfigHandlers.ServersIn(seams.Lan)],
             AgentToken = node.AgentToken,
         };
+        if (node.ReplacesToken)
+        {
+            var replaced = await _admissions.RunAsync(() => ReplaceTokenAsync(request, node), CancellationToken.None);
+            return replaced.TryGet(out var token, out var failure)
+                ? reply with
+                {
+                    AgentToken = token.SecretID,
+                    HasNewToken = true,
+                }
+                : failure;
+        }
+
         if (keepsToken)
         {
             return reply;

@@ -146,20 +146,13 @@ internal sealed partial class MachineHandlers(
             return fault;
         }
 
-        var description = $"Machine that joined with the token {join.AccessorID}";
-
-        // Revoked nodes count too. Otherwise a stolen server could join again with its used-up join token.
-        var admitted =
-            view.AclTokens().Count(it => it.Description == description) + Revocations.Count(description, view);
-        if (admitted >= MachineTokens.ReadCount(join, request.IsServer))
+        if (ValidateCount(join, request.IsServer, view) is { } usedUp)
         {
-            return RpcError.Invalid(
-                $"this join token has admitted {admitted} machines and is used up. Create a new join token with `praetor machine invite`"
-            );
+            return usedUp;
         }
 
         var identity = new AclNodeIdentity { NodeName = request.Node, Datacenter = settings.Datacenter };
-        var wanted = MachineTokens.CreateAgentToken(identity, description) with { SecretID = secret };
+        var wanted = MachineTokens.CreateAgentToken(identity, DescribeAdmission(join)) with { SecretID = secret };
         if (Revocations.IsRevoked(wanted, view))
         {
             return RpcError.Invalid("the node that this request has admitted was revoked. Run `praetor join` again");
@@ -179,6 +172,21 @@ internal sealed partial class MachineHandlers(
         }
 
         return created;
+    }
+
+    private static string DescribeAdmission(AclToken join) => $"Machine that joined with the token {join.AccessorID}";
+
+    /// <summary>Revoked nodes count too. Otherwise a stolen server could join again with its used-up join token.</summary>
+    private static RpcError? ValidateCount(AclToken join, bool isServer, StateView view)
+    {
+        var description = DescribeAdmission(join);
+        var admitted =
+            view.AclTokens().Count(it => it.Description == description) + Revocations.Count(description, view);
+        return admitted >= MachineTokens.ReadCount(join, isServer)
+            ? RpcError.Invalid(
+                $"this join token has admitted {admitted} machines and is used up. Create a new join token with `praetor machine invite`"
+            )
+            : null;
     }
 
     private RpcError? Authorize(MachineRequest request, StateView view)

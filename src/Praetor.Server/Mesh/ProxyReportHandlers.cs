@@ -67,6 +67,8 @@ internal sealed class ProxyReportHandlers(
     /// <summary>Frees the history of the traffic under memory pressure. From any thread.</summary>
     public void DropHistory() => _traffic.History.Drop();
 
+    public IEnumerable<ProxyStatus> AllProxies => _reports.All().SelectMany(static it => it.Items);
+
     public IEnumerable<ProxyStatus> ProxiesFor(Authorizer permissions) =>
         from report in _reports.All()
         from proxy in report.Items

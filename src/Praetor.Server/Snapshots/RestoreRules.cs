@@ -1,11 +1,13 @@
 using Praetor.Model.ExternalChecks;
 using Praetor.Model.Operations;
+using Praetor.Model.Settings;
 using Praetor.Model.Versions;
 using Praetor.Server.Backups;
 using Praetor.Server.ChangeStreams;
 using Praetor.Server.ExternalChecks;
 using Praetor.Server.Journal;
 using Praetor.Server.Machines;
+using Praetor.Server.Rotation;
 using Praetor.State;
 
 namespace Praetor.Server.Snapshots;
@@ -48,6 +50,10 @@ internal static class RestoreRules
         (BackupPlans.PausedKey, RestoreRule.Kept),
         (BackupRecords.MetadataKey, RestoreRule.Restored),
         (BackupIdentity.MetadataKey, RestoreRule.KeptIfUsable),
+        (BackupIdentity.KeyPrefixForCA, RestoreRule.Merged),
+        (BackupEncryption.MetadataKey, RestoreRule.Merged),
+        (BackupPlans.UnencryptedKey, RestoreRule.Restored),
+        (TokenCutoff.MetadataKey, RestoreRule.Merged),
         (VersionRecord.MetadataKey, RestoreRule.KeptIfHeld),
         (Revocations.KeyPrefix, RestoreRule.Merged),
         (KeptKeys.MetadataKey, RestoreRule.Restored),

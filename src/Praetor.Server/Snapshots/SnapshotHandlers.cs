@@ -13,6 +13,7 @@ using Praetor.Server.Backups;
 using Praetor.Server.Commands;
 using Praetor.Server.Journal;
 using Praetor.Server.Requests;
+using Praetor.Server.Rotation;
 using Praetor.Server.Versions;
 using Praetor.ServerCalls.Snapshots;
 
@@ -152,6 +153,11 @@ internal sealed class SnapshotHandlers(
                 return foreign;
             }
 
+            if (!request.PraetorAllowRevokedTokens && ValidateTokens(snapshot) is { } outdated)
+            {
+                return outdated;
+            }
+
             // Once the restore has begun, it is finished whether the client waits or not.
             return await versions.RestoreAsync(
                 snapshot.FindVersions(),
@@ -195,6 +201,9 @@ internal sealed class SnapshotHandlers(
                 + "If you intend that, run `praetor snapshot restore -force` on a server"
         );
     }
+
+    private RpcError? ValidateTokens(UploadedSnapshot snapshot) =>
+        TokenCutoff.ValidateRestore(snapshot.View(), store.View(), settings.IsPrimary);
 
     private SnapshotRequest PrepareForwarding(SnapshotRequest request) =>
         settings.IsOtherDatacenter(request.Datacenter) ? store.View().RemoveLocalTokens(request) : request;

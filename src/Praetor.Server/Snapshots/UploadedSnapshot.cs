@@ -19,6 +19,9 @@ internal sealed class UploadedSnapshot(RaftNode raft, StateStore live) : IDispos
     /// <summary>The trust domain of the loaded state. It is empty if the snapshot has no CA.</summary>
     public string TrustDomain => _trial.View().CARoots(null).TrustDomain;
 
+    /// <summary>The loaded state. Do not keep it, because a server has memory for only two states.</summary>
+    public StateView View() => _trial.View();
+
     /// <summary>The level that the snapshot stores, and the lowest level that has its features.</summary>
     public (FeatureLevel Stored, FeatureLevel Used) FindVersions() =>
         (_trial.View().ClusterVersion.Level, VersionObstacles.FindUsedLevel(_trial.View()));

@@ -53,9 +53,34 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
             background.Run("server-certificate", _certificate.RunAsync, stopping);
         }
 
+        if (ReadCAKey(config) is { } key)
+        {
+            var check = new MissedRotation(config, key, loggers.CreateLogger<MissedRotation>());
+            background.Run("missed-rotation", check.RunAsync, stopping);
+        }
+
         if (config.Machines.RemembersServers)
         {
             background.Run("known-servers", ended => Servers.RunAsync(pools.Lan, ended), stopping);
+        }
+    }
+
+    public void AnnounceTrust(
+        AgentCertificates certificates,
+        AgentPools pools,
+        Background background,
+        CancellationToken stopping
+    )
+    {
+        // Only `init` and `join` write this setting. Other agents may trust two CAs for good.
+        if (config.Machines.RemembersServers)
+        {
+            var logger = loggers.CreateLogger<TrustAnnouncement>();
+            background.Run(
+                "trusted-cas",
+                new TrustAnnouncement(certificates, pools.Lan, config.Node.Server, logger).RunAsync,
+                stopping
+            );
         }
     }
 

@@ -1,3 +1,4 @@
+using Praetor.Certificates.Trust;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Commands;
@@ -37,11 +38,15 @@ internal static class ClusterRestore
 
             // The server is not verified, because a server whose certificate has expired counts too.
             var offer = await PinnedServer.RequestCAAsync(identity.Datacenter, address, cancellationToken);
-            return offer.TryGet(out var ca, out _) && ca.Pem.Contains(identity.CACertificates, StringComparison.Ordinal)
+            return offer.TryGet(out var ca, out _) && ShareCertificate(ca.Pem, identity.CACertificates)
                 ? $"{server.Key} at {server.Value}"
                 : null;
         }
     }
+
+    /// <summary>During a rotation of the CA, a backup and a server can each have a certificate that the other lacks.</summary>
+    internal static bool ShareCertificate(string offered, string saved) =>
+        (CertificateTrust.FromPem(offered)?.Pems ?? []).Intersect(CertificateTrust.FromPem(saved)?.Pems ?? []).Any();
 
     /// <summary>Restores the snapshot, pauses backups, and frees the old servers' names.</summary>
     /// <param name="node">The name of the new server.</param>

@@ -73,6 +73,10 @@ internal sealed class InitCommand : SetUpCommand
 
     private string BackupName => Path.GetFileName(_restore.Value);
 
+    /// <summary>Creates a CA for the servers.</summary>
+    public static AgentCA CreateCA(TimeProvider time) =>
+        AgentCA.Create(new() { Days = CADays }, time.GetUtcNow() - ServerCertificate.ClockMargin);
+
     protected override async Task WriteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -151,10 +155,7 @@ internal sealed class InitCommand : SetUpCommand
         }
 
         using var signal = EndSignal.IncludingHangUp(context, cancellationToken);
-        using var ca = AgentCA.Create(
-            new() { Days = CADays },
-            context.Clock.GetUtcNow() - ServerCertificate.ClockMargin
-        );
+        using var ca = CreateCA(context.Clock);
         using var key = ca.Certificate.GetECDsaPrivateKey();
         var caCertificates = ca.Certificate.ExportCertificatePem() + "\n";
         var admission = new Admission

@@ -19,17 +19,35 @@ internal sealed class NodeRepair(MachineFiles files, AgentConfig existing)
 {
     private readonly FileDisk _disk = new(files.DataDir);
 
+    /// <summary>Whether the node gets a new agent token even if its token is valid. A running agent is only reloaded.</summary>
+    public bool ReplacesToken { get; init; }
+
     /// <param name="request">Calls <c>Machine.Repair</c>.</param>
     /// <param name="report">Gets the lines for the user.</param>
-    public async Task<SetUpResult> RunAsync(Func<RepairedNode, Task<Admission>> request, Action<string> report)
+    public async Task<SetUpResult> RunAsync(
+        Func<RepairedNode, Task<Admission>> request,
+        Action<string> report,
+        CancellationToken cancellationToken
+    )
     {
         var isEdited = !files.CompareNode(existing, new Differences()).IsEmpty;
+        if (isEdited && ReplacesToken)
+        {
+            throw new CommandException("Do not change -node or -bind together with -new-token. Nothing was changed.");
+        }
+
         var wanted = isEdited ? files.PreviewNode(existing) : existing;
         MachineFiles.RequireOwnAddress(wanted.Addresses.Bind);
         await files.RequireWritableAsync();
         using var held = files.TryLockData();
         var isRunning = held is null;
         var saved = new SavedMembership(_disk);
+        var replacement = new TokenReplacement(files, existing);
+        if (ReplacesToken)
+        {
+            await replacement.BeginAsync();
+        }
+
         var admission = await request(
             new()
             {
@@ -38,12 +56,27 @@ internal sealed class NodeRepair(MachineFiles files, AgentConfig existing)
                 RaftClusterId = existing.Node.Server ? ReadServerClusterId() : "",
                 Address = (isRunning ? existing : wanted).Addresses.Advertise.ToString(),
                 IsDryRun = isRunning,
+                NextAgentToken = replacement.NextAgentToken,
+                ReplacesToken = ReplacesToken,
             }
         );
-        var hasNewToken = admission.AgentToken.Length == 0 || admission.AgentToken != existing.Acl.Agent;
+        var isReplaced = await replacement.FinishAsync(admission, isRunning, cancellationToken);
+        if (ReplacesToken && !admission.HasNewToken)
+        {
+            throw new CommandException("The leader cannot replace agent tokens. Upgrade all servers to Praetor 1.1.");
+        }
+
+        if (isReplaced)
+        {
+            report($"{files.Node} has a new agent token and a new recovery token. The old tokens are revoked.");
+        }
+
+        var hasNewToken =
+            !isReplaced && (admission.AgentToken.Length == 0 || admission.AgentToken != existing.Acl.Agent);
         if (!hasNewToken && !isEdited && saved.Matches(admission))
         {
-            return SetUpResult.Unchanged;
+            var replaced = isRunning ? SetUpResult.Reloaded : SetUpResult.Ready;
+            return isReplaced ? replaced : SetUpResult.Unchanged;
         }
 
         if (isRunning)
@@ -87,12 +120,6 @@ internal sealed class NodeRepair(MachineFiles files, AgentConfig existing)
             NodeIdentity.Forget(_disk);
         }
 
-        await files.WriteSecretsAsync(admission);
-        if (files.Load().Acl.Agent != admission.AgentToken)
-        {
-            throw new CommandException(
-                $"Another file in {files.ConfigDir} overrides the new agent token. Remove acl.tokens.agent from that file, and run this command again."
-            );
-        }
+        await files.ReplaceSecretsAsync(admission);
     }
 }

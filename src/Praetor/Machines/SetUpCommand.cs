@@ -1,4 +1,3 @@
-using System.Text;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
@@ -7,7 +6,6 @@ using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
-using Praetor.Processes.Children;
 using Praetor.Processes.Self;
 
 namespace Praetor.Machines;
@@ -18,19 +16,10 @@ namespace Praetor.Machines;
 /// </summary>
 internal abstract class SetUpCommand : Command
 {
-    // The name of both the systemd unit and the user that the packages create.
-    private const string Service = "consul";
-
-    // Set for the child process that writes the files as the service's user. The value is the parent's working
-    // directory.
-    private const string ChildVariable = "PRAETOR_WRITES_FOR_SERVICE";
-
     protected const string SetUpAlready = "This machine is set up already";
 
     protected const string StartOverAdvice =
         "To start over, see \"Set up a node again\" in docs/howto/start-a-secure-cluster.md.";
-
-    private static readonly string[] UnitRoots = ["/etc", "/lib", "/usr/lib"];
 
     private readonly GoFlag<string> _configDirectory;
     private readonly GoFlag<string> _dataDirectory;
@@ -70,11 +59,7 @@ internal abstract class SetUpCommand : Command
     /// <summary>Whether the command may change an existing setup. Flags that are not set then keep their values.</summary>
     protected virtual bool Repairs => false;
 
-    private bool IsForService =>
-        Environment.IsPrivilegedProcess
-        && Path.TrimEndingDirectorySeparator(_configDirectory.Value) == Invitations.ConfigDir
-        && Directory.Exists("/run/systemd/system")
-        && UnitRoots.Any(static root => File.Exists($"{root}/systemd/system/{Service}.service"));
+    private bool IsForService => PackagedService.Owns(_configDirectory.Value);
 
     protected sealed override async Task<int> ExecuteAsync(
         CommandContext context,
@@ -132,12 +117,9 @@ internal abstract class SetUpCommand : Command
 
     /// <summary>Resolves a path against the directory in which the operator has started the command.</summary>
     protected static string ResolvePath(CommandContext context, string path) =>
-        HostPath.MakeAbsolute(Path.Combine(context.Environment(ChildVariable) ?? ".", path));
+        HostPath.MakeAbsolute(Path.Combine(context.Environment(PackagedService.ChildVariable) ?? ".", path));
 
-    /// <summary>
-    /// Runs the setup as the service's user. That user must own the files, and root must not follow links in that
-    /// user's directories.
-    /// </summary>
+    /// <summary>Runs the setup as the service's user, and tells that child process the working directory.</summary>
     private async Task<int> SetUpServiceAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -161,7 +143,7 @@ internal abstract class SetUpCommand : Command
                 throw CreateStopError();
             }
 
-            if (code is not (ExitCodes.Success or (int)SetUpResult.Unchanged))
+            if (code is not (ExitCodes.Success or (int)SetUpResult.Unchanged or (int)SetUpResult.Reloaded))
             {
                 // Do not wait, because the agent of a revoked node never becomes ready.
                 await SystemctlAsync("start", "--no-block");
@@ -173,33 +155,17 @@ internal abstract class SetUpCommand : Command
             return await SystemctlAsync("enable", "--now");
         }
 
-        return code == (int)SetUpResult.Unchanged ? ExitCodes.Success : code;
+        return code is (int)SetUpResult.Unchanged or (int)SetUpResult.Reloaded ? ExitCodes.Success : code;
 
         Task<int> WriteAsUserAsync() =>
-            RunChildAsync(
-                new(OwnProcess.BuildCommandLine(Environment.GetCommandLineArgs()[1..]))
-                {
-                    User = Service,
-                    SharesInput = token is null,
-                    EditEnvironment = static it => it[ChildVariable] = Environment.CurrentDirectory,
-                },
-                token?.Text ?? "",
+            PackagedService.RunAsUserAsync(
+                Environment.GetCommandLineArgs()[1..],
+                Environment.CurrentDirectory,
+                token?.Text,
                 cancellationToken
             );
 
-        Task<int> SystemctlAsync(params string[] words) =>
-            RunChildAsync(new(["systemctl", .. words, Service]) { SharesInput = true }, "", cancellationToken);
-    }
-
-    private static async Task<int> RunChildAsync(
-        ChildCommand command,
-        string input,
-        CancellationToken cancellationToken
-    )
-    {
-        using var child = ChildProcess.Start(command);
-        await child.RunAsync(Encoding.UTF8.GetBytes(input), cancellationToken);
-        return child.ExitCode;
+        Task<int> SystemctlAsync(params string[] words) => PackagedService.SystemctlAsync(words, cancellationToken);
     }
 
     private static CommandException CreateStopError() =>
@@ -220,7 +186,7 @@ internal abstract class SetUpCommand : Command
         };
         var result = await WriteOrRepeatAsync(context, arguments, files, cancellationToken);
         context.Output.Flush();
-        if (context.Environment(ChildVariable) is not null)
+        if (context.Environment(PackagedService.ChildVariable) is not null)
         {
             // The unit starts only if this file is not empty.
             if (

@@ -14,4 +14,7 @@ internal enum SetUpResult
 
     /// <summary>A repair is needed and permitted, but the agent is running. Nothing was changed.</summary>
     MustStopAgent = 76,
+
+    /// <summary>The running agent has loaded a new agent token, and needs no start.</summary>
+    Reloaded = 77,
 }

@@ -1,8 +1,9 @@
 using System.Security.Cryptography;
 using Praetor.Cli.Running;
+using Praetor.Cli.Snapshots;
 using Praetor.Files;
 using Praetor.Foundation.Backups;
-using Praetor.Foundation.Files;
+using Praetor.Foundation.Storage;
 using Praetor.Model.Recovery;
 
 namespace Praetor.Machines;
@@ -32,12 +33,12 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
             throw Rejection(fault);
         }
 
-        var key = await ReadKeyAsync(context, cancellationToken);
+        var key = await RecoveryKeyInput.ReadAsync(context, cancellationToken);
         var store = context.CreateBackupStore(place);
         var copy = File.Create(Path.GetTempFileName(), bufferSize: 4096, FileOptions.DeleteOnClose);
         try
         {
-            var hash = await ReadAsync(name, it => CopyAndHashAsync(it, copy, cancellationToken));
+            var hash = await ReadAsync(name, it => CopyAndHashAsync(it, key, copy, cancellationToken));
             var file = await ReadAsync(
                 BackupName.FormatIdentityName(name),
                 it => ReadIdentityAsync(it, cancellationToken)
@@ -58,6 +59,10 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
             {
                 return await store.ReadAsync(file, read, cancellationToken);
             }
+            catch (SnapshotArchiveException damage)
+            {
+                throw Rejection(damage.Message);
+            }
             catch (IOException failure)
             {
                 throw Rejection(
@@ -73,28 +78,21 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
 
     public ValueTask DisposeAsync() => Snapshot.DisposeAsync();
 
-    private static async Task<RecoveryKey> ReadKeyAsync(CommandContext context, CancellationToken cancellationToken)
-    {
-        if (context.Error.IsTerminal)
-        {
-            context.Error.WriteLine("Reading the recovery key from standard input.");
-            context.Error.Flush();
-        }
-
-        var line = await UserInput.ReadFirstLineAsync(context.Input, UserInput.StandardInput, cancellationToken);
-        return RecoveryKey.Parse(line.Trim())
-            ?? throw new CommandException(
-                $"The first line of standard input must be a complete recovery key, which begins with {RecoveryKey.Prefix}"
-            );
-    }
-
+    /// <summary>The identity file has the hash of the plaintext, also if the snapshot is encrypted.</summary>
     private static async Task<byte[]> CopyAndHashAsync(
         Stream stored,
+        RecoveryKey key,
         FileStream copy,
         CancellationToken cancellationToken
     )
     {
-        await stored.CopyToAsync(copy, cancellationToken);
+        await using var plain = await AgeReader.OpenAsync(
+            stored,
+            key.OpenHeader,
+            allowsPlaintext: true,
+            cancellationToken
+        );
+        await plain.CopyToAsync(copy, cancellationToken);
         copy.Position = 0;
         var hash = await SHA256.HashDataAsync(copy, cancellationToken);
         copy.Position = 0;
@@ -112,8 +110,7 @@ internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot)
         outcome switch
         {
             IdentityOutcome.Opened => null,
-            IdentityOutcome.OtherKey =>
-                "the backup needs another recovery key. Use the key that the cluster had when it took the backup",
+            IdentityOutcome.OtherKey => RecoveryKeyInput.OtherKey,
             IdentityOutcome.OtherSnapshot =>
                 "the snapshot is damaged, or does not belong to its identity file. Use an earlier backup",
             IdentityOutcome.Forged =>

@@ -266,7 +266,7 @@ public sealed class GatewayConfigTests : IDisposable
     [InlineData("add terminating edge -port 1 -service *", "another service")]
     [InlineData("add terminating edge -port 1 -service db -wan-address a:1", "Only a mesh gateway")]
     [InlineData("token mesh edge -port 1", "Pass -node")]
-    [InlineData("update edge", "Pass -cert")]
+    [InlineData("update edge -cert chain.pem", "-key")]
     public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
     {
         var run = await CliRun.RunAsync(["gateway", .. line.Split(' ')]);

@@ -18,7 +18,7 @@ using Xunit;
 namespace Praetor.Server.Tests.Machines;
 
 /// <summary>Who may read and change the cluster's settings, and when a configuration overrides them.</summary>
-public sealed class ClusterSettingsTests : IAsyncLifetime
+public sealed partial class ClusterSettingsTests : IAsyncLifetime
 {
     private const string Management = "11111111-2222-4333-8444-555555555555";
     private const string ReadsServices = """service_prefix "" { policy = "read" }""";

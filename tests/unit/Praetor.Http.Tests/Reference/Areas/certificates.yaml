@@ -68,3 +68,15 @@ operations:
       root: required string; The ID of the active root certificate. The request fails if another root is active, so repeating the request does not rotate twice.
     responses:
       200: nothing; The new root certificate is active.
+
+  - id: dropOldCARoots
+    call: PUT /v1/praetor/ca/drop-old-roots
+    summary: Drop the old root certificates
+    description: >-
+      Removes every root certificate except the active one. The request fails while a sidecar reports a leaf certificate
+      from an old key. Consul does not have this endpoint.
+    permission: "`operator:write`."
+    parameters:
+      force: boolean; If `true`, the root certificates are removed even if sidecars lag.
+    responses:
+      200: DroppedRoots; The removed root certificates.

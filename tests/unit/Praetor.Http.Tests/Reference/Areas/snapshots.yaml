@@ -26,6 +26,9 @@ operations:
       force: >-
         boolean; If `true`, a cluster from `praetor init` accepts a snapshot with another trust domain. Other clusters
         always accept such a snapshot. Consul does not have this parameter.
+      allow-revoked-tokens: >-
+        boolean; If `true`, the cluster accepts a snapshot from before `praetor acl token revoke-older`. Consul does not
+        have this parameter.
     body: application/octet-stream
     exampleBody: "@backup.snap"
     responses:
@@ -47,6 +50,8 @@ operations:
       its own plan ignores the stored plan. Consul does not have this endpoint.
     permission: "`acl:write`, because a backup contains all ACL tokens."
     uses: [dc]
+    parameters:
+      unencrypted: boolean; If `true`, `praetor status` does not warn that the backups reach this S3 location unencrypted.
     body: StoredBackupPlan
     exampleBody: '{"Location": "/var/backups/consul", "Interval": "1h", "Retain": 30}'
     responses:
@@ -82,3 +87,54 @@ operations:
       public-key: required string; An X25519 public key, as 64 lowercase hexadecimal digits.
     responses:
       200: PublicRecoveryKey; The stored key.
+
+  - id: setNextRecoveryKey
+    call: PUT /v1/praetor/backup-plan/next-recovery-key
+    summary: Store the recovery key of the next CA
+    description: >-
+      Stores the public key that a leader uses once it has the servers' next CA. `praetor machine ca new` calls this
+      endpoint. The request fails during a rotation, and in a federated datacenter. Consul does not have this endpoint.
+    permission: "`acl:write`."
+    example: /v1/praetor/backup-plan/next-recovery-key?public-key=$PUBLIC_KEY&ca-fingerprint=$FINGERPRINT
+    parameters:
+      public-key: required string; An X25519 public key, as 64 lowercase hexadecimal digits.
+      ca-fingerprint: required string; The last part of the recovery key, which identifies the key of the next CA.
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.
+
+  - id: enableBackupEncryption
+    call: PUT /v1/praetor/backup-plan/encryption
+    summary: Turn the encryption of backups on
+    description: >-
+      Lets the leader encrypt its backups for the recovery key. The parameters must describe the current recovery key.
+      The request needs cluster version 2. Consul does not have this endpoint.
+    permission: "`acl:write`."
+    example: /v1/praetor/backup-plan/encryption?public-key=$PUBLIC_KEY&ca-fingerprint=$FINGERPRINT
+    parameters:
+      public-key: required string; The public half of the recovery key.
+      ca-fingerprint: required string; The last part of the recovery key.
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.
+
+  - id: disableBackupEncryption
+    call: DELETE /v1/praetor/backup-plan/encryption
+    summary: Turn the encryption of backups off
+    description: Lets the leader write unencrypted backups again. Consul does not have this endpoint.
+    permission: "`acl:write`."
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.
+
+  - id: revokeOlderTokens
+    call: PUT /v1/praetor/acl/revoke-older
+    summary: Revoke the tokens of older backups
+    description: >-
+      Lists or deletes every ACL token that was created before a time, except the anonymous token. A deletion also
+      replaces the secret with which the servers call each other. Consul does not have this endpoint.
+    permission: "`acl:write`, with a token that is newer than the time."
+    example: /v1/praetor/acl/revoke-older?before=2027-01-31T09:00:00Z
+    parameters:
+      before: required string; A time in the past, in the format of RFC 3339.
+      apply: boolean; If `true`, the tokens are deleted. Otherwise they are only listed.
+      force: boolean; If `true`, the tokens are deleted even if the leader knows that some are in use.
+    responses:
+      200: OlderTokens; The older tokens.
