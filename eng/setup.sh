@@ -34,6 +34,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
   clients)
     need dig bind9-dnsutils
     need openssl openssl
+    need age age
     need unbound unbound
     need dnsmasq dnsmasq-base
     need strace strace

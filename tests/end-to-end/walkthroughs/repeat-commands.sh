@@ -7,6 +7,8 @@ machines s1=10.0.0.11 s2=10.0.0.12 s3=10.0.0.13 c1=10.0.0.21 c2=10.0.0.22 other=
 # These commands of Praetor change nothing, or run until they are stopped. Every other command must be run below.
 not_repeated="acl explain|demo|health|history|kv diff|locks|migrate check|operator downgrade-check|operator state-hash|registrator
 |session list|settings show|snapshot list|template|troubleshoot call"
+# These commands are steps of one procedure. an-administrator-has-left.sh and the tests of the rotation repeat them.
+not_repeated+="|acl token revoke-older|machine ca (new|trust|use|finish)|snapshot decrypt"
 
 for host in s1 s2 s3 c1 c2 other; do
   at "$host" bash -ec 'useradd --system consul; install -d -o consul /etc/consul.d /opt/consul /var/backups/consul
@@ -90,6 +92,9 @@ for mode in in-a-row together; do
   both s1 settings recovery-key
   fails grep praetor-recovery1 out1 out2
   both s1 settings recovery-key -replace
+  admin settings recovery-key -replace | grep -o 'praetor-recovery1.*' >input
+  once s1 settings backup-encryption on
+  once s1 settings backup-encryption off
   once c1 resolver enable
 
   echo "= Services, $mode"
@@ -119,6 +124,7 @@ for mode in in-a-row together; do
   echo "= Keys, nodes and backups, $mode"
   one s1 keyring -rotate
   one s1 connect ca rotate
+  once s1 connect ca drop-old-roots -force
   both s1 machine invite
   cp out1 input
   once c2 join -repair -node "$node-new" -
