@@ -63,7 +63,7 @@ praetor snapshot decode old.snap >old.json
 grep -oP '"SecretID": ?"\K[0-9a-f-]{36}' old.json >old.tokens
 [ "$(wc -l <old.tokens)" -ge 13 ]
 old_server_secret=$(grep server-management-token old.json | grep -oP '[0-9a-f]{8}-[0-9a-f-]{27}')
-old_gossip_key=$(at s1 cut -d '"' -f 2 /opt/consul/serf/local.keyring | grep =)
+old_gossip_key=$(at s1 cut -d '"' -f 2 /opt/consul/serf/local.keyring | grep '=')
 at s2 cat /opt/consul/server.pem >old-server.pem
 on c1 curl -fsS -H "X-Consul-Token: $(cat web.token)" localhost:8500/v1/agent/connect/ca/leaf/web |
   python3 -c 'import json, sys; leaf = json.load(sys.stdin); print(leaf["CertPEM"], leaf["PrivateKeyPEM"], sep="\n")' >old-leaf.pem

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from harness.clusters import list_voters
 from harness.machines import Machine
 from harness.waiting import wait_for_value, wait_until
 
@@ -126,6 +127,7 @@ def test_running_nodes_get_new_tokens_under_their_own_names():
     second.node = "s2"
     cluster = Path(second.data_dir, "raft/cluster-id")
     wait_until(cluster.exists, "the server has saved the Raft cluster ID")
+    wait_until(lambda: len(list_voters(server)) == 3, "the other two servers have a quorum")
     second.stop()
     own = cluster.read_text()
     cluster.write_text("0" * 32)
