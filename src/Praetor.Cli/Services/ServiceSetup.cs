@@ -89,6 +89,12 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
             report($"Stopped and disabled {_proxy.Name}.");
         }
 
+        if (found.OlderToken is { } older)
+        {
+            await client.Acl.Tokens.DeleteAsync(older.AccessorID, cancellationToken);
+            report($"Deleted the ACL token {older.AccessorID}.");
+        }
+
         if (found.HasToken)
         {
             await client.Acl.Tokens.DeleteAsync(found.Accessor, cancellationToken);
@@ -352,9 +358,14 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
         try
         {
             var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
-            var accessor = hasAcls ? ServiceTokens.DeriveAccessorId(kind, agent.Datacenter, agent.NodeName, id) : "";
-            var token = hasAcls ? await client.Acl.FindTokenAsync(accessor, cancellationToken) : null;
-            return new Parts(agent.NodeName, registration) { Accessor = accessor, Token = token };
+            var accessors = hasAcls ? ServiceTokens.DeriveAccessorIds(kind, agent.Datacenter, agent.NodeName, id) : [];
+            var tokens = await ServiceTokens.ListAsync(client, accessors, cancellationToken);
+            return new Parts(agent.NodeName, registration)
+            {
+                Accessor = tokens.FirstOrDefault()?.AccessorID ?? accessors.FirstOrDefault(""),
+                Token = tokens.FirstOrDefault(),
+                OlderToken = tokens.ElementAtOrDefault(1),
+            };
         }
         catch (ApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
         {
@@ -455,6 +466,9 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind 
 
         /// <summary>The instance's token, which a removal must delete.</summary>
         public AclToken? Token { get; init; }
+
+        /// <summary>The token that <c>-rotate</c> has superseded, until someone deletes it.</summary>
+        public AclToken? OlderToken { get; init; }
 
         public bool HasToken => Token is not null;
 

@@ -20,6 +20,7 @@ using Praetor.Http.PreparedQueries;
 using Praetor.Http.Profiles;
 using Praetor.Http.Readers;
 using Praetor.Http.Requests;
+using Praetor.Http.Rotation;
 using Praetor.Http.Routing;
 using Praetor.Http.Sessions;
 using Praetor.Http.Settings;
@@ -90,6 +91,7 @@ public static class HttpApi
             new DowngradeEndpoints(agent).Routes,
             new JournalEndpoints(agent).Routes,
             new SettingsEndpoints(agent).Routes,
+            new RotationEndpoints(agent).Routes,
             new AutopilotEndpoints(settings, agent).Routes,
             new SummaryEndpoints(agent).Routes,
             new AgentCommandEndpoints(settings, agent).Routes,

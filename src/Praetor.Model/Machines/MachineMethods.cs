@@ -95,6 +95,14 @@ public sealed partial record RepairedNode
     /// the reply is empty.
     /// </summary>
     public bool IsDryRun { get; init; }
+
+    /// <summary>The secret that a <c>-new-token</c> has chosen, until the node has installed it. Otherwise empty.</summary>
+    [WireField(OmitEmpty = true)]
+    public string NextAgentToken { get; init; } = "";
+
+    /// <summary>Whether the leader replaces the agent token by <see cref="NextAgentToken"/>, even if the agent runs.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool ReplacesToken { get; init; }
 }
 
 /// <summary>The reply of the RPC method <c>Machine.Authorities</c>.</summary>
@@ -131,6 +139,10 @@ public sealed partial record Admission
 
     /// <summary>The secret of a token with only the identity of the node.</summary>
     public string AgentToken { get; init; } = "";
+
+    /// <summary>Confirms <see cref="RepairedNode.ReplacesToken"/>, which a leader of Praetor 1.0 ignores.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool HasNewToken { get; init; }
 
     /// <summary>
     /// The private key of the servers' CA in PEM format, or an empty string for a client. The field keeps its wire

@@ -13,6 +13,7 @@ using Praetor.Model.PreparedQueries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Services;
 using Praetor.Model.Sessions;
+using Praetor.Model.Settings;
 using Praetor.Model.Transactions;
 using static Praetor.Model.Versions.FeatureLevel;
 
@@ -59,6 +60,11 @@ public static class ClusterFeatures
         ),
         Since<ExternalChecksRequest>(V1, "external checks", it => it.Setting.Networks?.Count > 0),
         Since<SystemMetadataEntry>(V1, "external checks", it => it.Key == ExternalCheckSetting.MetadataKey),
+        Since<SystemMetadataEntry>(
+            FromVersion(ClusterVersions.V2),
+            "backup encryption",
+            it => it.Key == BackupEncryption.MetadataKey
+        ),
         Since<ServiceQuery>(V1, "SamenessGroup", it => it.SamenessGroup != ""),
         // The KV store.
         Since<KvsRequest>(V1, "TTL", it => it.Ttl != ""),

@@ -2,6 +2,7 @@ using Praetor.Foundation.Text;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
+using Praetor.Model.Settings;
 using Praetor.Model.Versions;
 using Praetor.State;
 
@@ -20,11 +21,17 @@ internal static class VersionObstacles
             return [];
         }
 
-        // Only servers need to understand the teams of a session, so that feature is above AllFeatures.
-        var sessions = view.SessionList(null)
-            .Value.Select(static it => (Kind: "session", Name: it.ID, Record: (object)it));
+        // Only servers need to understand the teams of a session and the encryption of backups, so those features are
+        // above AllFeatures.
+        var ofServers = view.SessionList(null)
+            .Value.Select(static it => (Kind: "session", Name: it.ID, Record: (object)it))
+            .Concat(
+                view.SystemMetadata(null, BackupEncryption.MetadataKey).Value is { } encryption
+                    ? [("setting", "backup-encryption", encryption)]
+                    : []
+            );
         var records =
-            from it in level >= FeatureLevel.AllFeatures ? sessions : view.RecordsWithFeatures().Concat(sessions)
+            from it in level >= FeatureLevel.AllFeatures ? ofServers : view.RecordsWithFeatures().Concat(ofServers)
             let used = FeatureSearch.In(it.Record)
             where used?.Level > level
             select new DowngradeObstacle

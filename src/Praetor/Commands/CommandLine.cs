@@ -40,6 +40,10 @@ internal static class CommandLine
                 () => new ExportCommand()
             ),
             new CommandEntry("init", "Sets up the first server of a secure cluster", () => new InitCommand()),
+            new CommandEntry("machine ca finish", "Lets this node trust only the new CA", () => new CAFinishCommand()),
+            new CommandEntry("machine ca new", "Creates the next CA and its recovery key", () => new CANewCommand()),
+            new CommandEntry("machine ca trust", "Lets this node trust both CAs", () => new CATrustCommand()),
+            new CommandEntry("machine ca use", "Lets this server use the new CA", () => new CAUseCommand()),
             new CommandEntry("machine join", "Sets up this machine with a join token", () => new MachineJoinCommand()),
             new CommandEntry(
                 "migrate check",

@@ -125,6 +125,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         // 4. The loops of the pools: from now on other members see this agent.
         _pools.Run(_background, _parts.Stopping);
         machine.Run(_pools, _background, _parts.Stopping);
+        machine.AnnounceTrust(certificates, _pools, _background, _parts.Stopping);
 
         // 5. The loops of the local agent.
         pools.RunEvents(_pools, role, agent, _background, _parts.Stopping);

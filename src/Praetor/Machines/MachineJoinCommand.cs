@@ -21,14 +21,23 @@ internal sealed class MachineJoinCommand : SetUpCommand
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
     private readonly GoFlag<bool> _repairs;
+    private readonly GoFlag<bool> _newToken;
 
-    public MachineJoinCommand() =>
+    public MachineJoinCommand()
+    {
         _repairs = Flags.AddBool(
             "repair",
             false,
             "Repairs a node that was revoked or cloned, or that has missed a rotation of the gossip key. With -node, "
                 + "renames a client agent. The node keeps its services."
         );
+        _newToken = Flags.AddBool(
+            "new-token",
+            false,
+            "With -repair, replaces an agent token that is older than the join token, and reloads the agent. "
+                + "A join token for clients is enough on a server."
+        );
+    }
 
     protected override bool Repairs => _repairs.Value;
 
@@ -92,8 +101,14 @@ internal sealed class MachineJoinCommand : SetUpCommand
     )
     {
         var token = await ReadTokenAsync(context, arguments, cancellationToken);
-        var differences = Compare(files, existing, token.IsForServers, token.Datacenter)
-            .AddIf(!files.TrustsSameServers(token), "it belongs to another cluster than the join token");
+        if (_newToken.Value && !Repairs)
+        {
+            throw new CommandException("Pass -new-token together with -repair.");
+        }
+
+        var isServer = token.IsForServers || (_newToken.Value && existing.Node.Server);
+        var differences = Compare(files, existing, isServer, token.Datacenter)
+            .AddIf(!files.TrustsSameServers(token), MachineFiles.OtherCA);
 
         // A server with another name may be a clone, and two servers with the same Raft data would both vote.
         if (existing.Node.Server)
@@ -114,9 +129,10 @@ internal sealed class MachineJoinCommand : SetUpCommand
         }
 
         var servers = ListServers(arguments, token, existing.Ports.Server);
-        return await new NodeRepair(files, existing).RunAsync(
+        return await new NodeRepair(files, existing) { ReplacesToken = _newToken.Value }.RunAsync(
             async node => (await RequestAsync(context, token, servers, files.Node, node, cancellationToken)).Admission,
-            context.Output.WriteLine
+            context.Output.WriteLine,
+            cancellationToken
         );
     }
 

@@ -655,7 +655,7 @@ public sealed class ServiceSetupTests : IDisposable
                     Token = null;
                     return "true";
                 default:
-                    return Token?.ToJsonString();
+                    return $"{Token?["AccessorID"]}" == call.Split('/')[^1] ? Token?.ToJsonString() : null;
             }
         }
     }

@@ -27,7 +27,7 @@ public sealed class ServerMethodsTests
             .OfType<RpcMethod>()
             .ToList();
         Assert.Empty(declared.Except(ServerMethods.All));
-        Assert.Equal(179, declared.Count);
+        Assert.Equal(187, declared.Count);
     }
 
     [Fact]

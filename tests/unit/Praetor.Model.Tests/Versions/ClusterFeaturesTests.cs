@@ -95,7 +95,12 @@ public sealed class ClusterFeaturesTests
             static it =>
                 Assert.True(
                     it.Level > FeatureLevel.Consul116
-                        && it.Level <= (it.Owner == typeof(Session) ? FeatureLevel.Latest : FeatureLevel.AllFeatures)
+                        && it.Level
+                            <= (
+                                it.Owner == typeof(Session) || it.Name == "backup encryption"
+                                    ? FeatureLevel.Latest
+                                    : FeatureLevel.AllFeatures
+                            )
                 )
         );
 
