@@ -26,7 +26,8 @@ internal sealed class ServicesTokenCommand : ApiCommand
             Creates an ACL token for one instance of a service, and prints its secret.
             "services add" needs only that token, so your own token stays off the host of
             the service. Run this command on a server or on your own computer, against an
-            agent in the service's datacenter. It requires acl:write and agent:read.
+            agent in the service's datacenter. It requires acl:write and agent:read, or the
+            role team-TEAM-admin of the service's team.
 
             The node and the ID label the token, so that you can find and delete it later.
             They do not limit where the token works. If the token exists already, the
