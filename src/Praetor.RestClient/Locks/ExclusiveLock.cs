@@ -11,8 +11,8 @@ namespace Praetor.RestClient.Locks;
 public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings settings, TimeProvider time)
     : DistributedLock(client, settings, time)
 {
-    // All clients mark the entries of locks with this number, and leave other entries alone.
-    private const ulong Mark = 0x2ddccbc058a50c18;
+    /// <summary>All clients mark the entries of locks with this number, and leave other entries alone.</summary>
+    public const ulong Mark = 0x2ddccbc058a50c18;
 
     /// <summary>Whether taking and releasing the lock leave the entry's value unchanged.</summary>
     public bool KeepsValue { get; init; }

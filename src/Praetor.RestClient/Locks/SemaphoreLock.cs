@@ -21,8 +21,8 @@ namespace Praetor.RestClient.Locks;
 public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, LockSettings settings, TimeProvider time)
     : DistributedLock(client, settings, time)
 {
-    // All clients mark the entries of semaphores with this number, and leave other entries alone.
-    private const ulong Mark = 0xe0f69a2baa414de0;
+    /// <summary>All clients mark the entries of semaphores with this number, and leave other entries alone.</summary>
+    public const ulong Mark = 0xe0f69a2baa414de0;
 
     private ByteString LockKey => $"{prefix}/.lock";
 

@@ -10,6 +10,18 @@ internal sealed class EntryIndex
     private readonly Dictionary<string, SortedDictionary<string, ConfigEntry>> _kinds = [];
     private readonly Dictionary<(string Kind, string Key), SortedSet<string>> _links = [];
 
+    private List<string> _invalid = [];
+
+    public bool HasInvalidIntentions => _invalid.Count > 0;
+
+    /// <summary>While the intentions of one service are invalid, the servers also reject unrelated changes.</summary>
+    public void FindInvalidIntentions() =>
+        _invalid = [
+            .. from entry in GetKind(ConfigEntryKinds.ServiceIntentions).Values
+            where EntryChecks.ValidateWrite(CreateSet(entry), entry) is not null
+            select entry.Name,
+        ];
+
     public void Put(ConfigEntry entry)
     {
         Remove(entry);
@@ -25,7 +37,7 @@ internal sealed class EntryIndex
     /// <summary>Makes the change, or returns the error with which the servers would reject it.</summary>
     public string? TryChange(ConfigEntry entry, bool isDeletion)
     {
-        var entries = new EntrySet(Find, kind => List(kind, entry), ListLinked);
+        var entries = CreateSet(entry);
         var fault = isDeletion
             ? EntryChecks.ValidateDeletion(entries, entry)
             : EntryChecks.ValidateWrite(entries, ProxyProtocol.Filled(entry));
@@ -40,6 +52,8 @@ internal sealed class EntryIndex
 
         return fault;
     }
+
+    private EntrySet CreateSet(ConfigEntry changed) => new(Find, kind => List(kind, changed), ListLinked);
 
     private void Remove(ConfigEntry entry)
     {
@@ -87,6 +101,6 @@ internal sealed class EntryIndex
             reached.AddRange(sources.Select(static it => it.Name).Where(seen.Add));
         }
 
-        return reached.Select(it => Find(kind, it)).OfType<ConfigEntry>();
+        return reached.Concat(_invalid).Select(it => Find(kind, it)).OfType<ConfigEntry>();
     }
 }

@@ -65,6 +65,7 @@ internal sealed class EntryOrder(ClusterState state)
             Link(entry);
         }
 
+        _entries.FindInvalidIntentions();
         foreach (var change in changes)
         {
             Link(ConfigType.GetEntry(change.Subject));
@@ -115,14 +116,20 @@ internal sealed class EntryOrder(ClusterState state)
 
     /// <summary>Changes of one kind are independent unless their services are linked.</summary>
     private string FindLane(Change change) =>
-        ConfigType.GetEntry(change.Subject) is { Kind: not ConfigEntryKinds.SamenessGroup } entry && !state.LacksEntries
+        ConfigType.GetEntry(change.Subject) is { Kind: not ConfigEntryKinds.SamenessGroup } entry
+        && !state.LacksEntries
+        && !_entries.HasInvalidIntentions
             ? FindRoot(entry.Name)
             : "";
 
     private void Report(List<(Change Change, string Fault)> stuck)
     {
+        // For example, two resolvers can fail over to each other's subsets. The real cluster may have them already.
+        var needsTwoRuns =
+            stuck.Exists(static it => it.Change.Stored is not null)
+            || AreValidTogether([.. stuck.Select(static it => ConfigType.GetEntry(it.Change.Subject))]);
         var isCertain = state.IsOffline
-            ? Kinds.All(kind => state.Covers.Includes(new(ObjectType.Config, $"{kind}/")))
+            ? !needsTwoRuns && Kinds.All(kind => state.Covers.Includes(new(ObjectType.Config, $"{kind}/")))
             : !state.LacksEntries;
         foreach (var (change, fault) in stuck)
         {
@@ -140,10 +147,16 @@ internal sealed class EntryOrder(ClusterState state)
             }
         }
 
-        if (stuck.Count > 0 && isCertain && stuck.Exists(static it => it.Change.Stored is not null))
+        if (stuck.Count > 0 && isCertain && needsTwoRuns)
         {
             state.Problems.AddError(ObjectType.Config.Directory, Advice);
         }
+    }
+
+    private bool AreValidTogether(List<ConfigEntry> created)
+    {
+        created.ForEach(_entries.Put);
+        return created.TrueForAll(it => _entries.TryChange(it, isDeletion: false) is null);
     }
 
     private void Link(ConfigEntry entry)

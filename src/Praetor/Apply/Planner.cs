@@ -18,7 +18,7 @@ internal sealed class Planner(ClusterState state)
     {
         List<Change> changes =
         [
-            .. _directory.Objects.Values.Select(Compare).OfType<Change>(),
+            .. _directory.Objects.Values.Select(it => Compare(it, willWrite)).OfType<Change>(),
             .. from pruned in _directory.Pruned.Values
             let stored = state.Objects.GetValueOrDefault(pruned.Key)
             where stored is not null && IsManageable(pruned, stored)
@@ -41,7 +41,7 @@ internal sealed class Planner(ClusterState state)
         return new Plan(stages, [.. state.ListUnnamed().Where(static it => it.Exemption is null)]);
     }
 
-    private Change? Compare(ManagedObject file)
+    private Change? Compare(ManagedObject file, bool willWrite)
     {
         if (!state.Objects.TryGetValue(file.Key, out var stored))
         {
@@ -50,9 +50,20 @@ internal sealed class Planner(ClusterState state)
 
         // A secret that is hidden on either side counts as equal.
         var wanted = Secrets.Fill(file, stored);
-        return !IsManageable(file, stored) || file.Type.IsSame(wanted, Secrets.Fill(stored, wanted))
-            ? null
-            : new Change(wanted, stored);
+        if (IsManageable(file, stored) && !file.Type.IsSame(wanted, Secrets.Fill(stored, wanted)))
+        {
+            return new Change(wanted, stored);
+        }
+
+        if (willWrite && Secrets.FindHidden(stored) is { } field && Secrets.FindHidden(file) is null)
+        {
+            _problems.AddWarning(
+                file.File,
+                $"{field} is not written, because this token cannot read the stored value. To change it, use a token with acl:write"
+            );
+        }
+
+        return null;
     }
 
     private bool IsManageable(ManagedObject named, ManagedObject stored)

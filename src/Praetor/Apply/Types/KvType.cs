@@ -10,6 +10,7 @@ using Praetor.Model.Kv;
 using Praetor.Model.Transactions;
 using Praetor.RestClient;
 using Praetor.RestClient.Kv;
+using Praetor.RestClient.Locks;
 using Praetor.RestClient.Requests;
 
 namespace Praetor.Apply.Types;
@@ -72,7 +73,8 @@ internal sealed class KvType() : ObjectType("kv")
     public override bool IsSame(ManagedObject wanted, ManagedObject stored) =>
         wanted.Flags == stored.Flags && wanted.Value.AsSpan().SequenceEqual(stored.Value);
 
-    public override string? Validate(ManagedObject wanted, ManagedObject? stored) => null;
+    public override string? Validate(ManagedObject wanted, ManagedObject? stored) =>
+        IsLock(wanted.Flags) ? $"{wanted.Path} has the flags of a lock or semaphore. Remove its entry" : null;
 
     public override string Describe(ManagedObject item) =>
         Utf8.IsValid(item.Value) ? Encoding.UTF8.GetString(item.Value) : "";
@@ -127,6 +129,8 @@ internal sealed class KvType() : ObjectType("kv")
         return response.RequireOk().Warning;
     }
 
+    private static bool IsLock(ulong flags) => flags is ExclusiveLock.Mark or SemaphoreLock.Mark;
+
     private static byte[] DecodeValue(ExportedEntry entry)
     {
         try
@@ -167,6 +171,8 @@ internal sealed class KvType() : ObjectType("kv")
             Exemption = entry switch
             {
                 { Session.Length: > 0 } => "is a held lock",
+                // A semaphore lists its holders in an entry without a session.
+                _ when IsLock(entry.Flags) => "belongs to a lock or semaphore",
                 { ExpiresAt: not null } => "has an expiry time",
                 // JSON has replaced the invalid bytes, so a write would reach another key.
                 _ when entry.Key.Span.IndexOf("\ufffd"u8) >= 0 => "is not valid UTF-8",
