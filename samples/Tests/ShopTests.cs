@@ -120,6 +120,8 @@ public sealed class ShopTests
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.AppHost>([
             "--Logging:LogLevel:Default=None",
         ]);
+        var agent = builder.Resources.OfType<Aspire.Hosting.ApplicationModel.PraetorResource>().Single();
+        builder.CreateResourceBuilder(agent).WithKeyValue("seed", "1");
         await using var app = await builder.BuildAsync();
         await app.StartAsync().WaitAsync(Eventually.Limit);
         var praetor = await app
@@ -131,6 +133,7 @@ public sealed class ShopTests
         );
         var ui = Assert.Single(praetor.Snapshot.Urls, it => it.DisplayProperties.DisplayName == "Web UI");
         Assert.Contains("<html", await http.GetStringAsync(ui.Url));
+        Assert.Equal("1", await http.GetStringAsync(new Uri(new(ui.Url), "/v1/kv/seed?raw")));
         http.DefaultRequestHeaders.Host = "rebound.example";
         await Assert.ThrowsAsync<HttpRequestException>(() =>
             http.GetStringAsync(new Uri(new(ui.Url), "/v1/catalog/nodes"))
