@@ -143,6 +143,17 @@ internal sealed class AuthMethodType() : ObjectType("auth-methods")
     {
         var body = JsonBodies.FromRecord(method);
         JsonBodies.RemoveFields(body["Config"], static (_, value) => value is null or JsonArray { Count: 0 });
+        // This key of Consul Enterprise can hold a private key, which Secrets does not hide.
+        if (
+            body["Config"] is JsonObject config
+            && config.Any(static it => NameCase.Same(it.Key, "OIDCClientAssertion"))
+        )
+        {
+            throw new JsonFormatException(
+                $"the auth method {GoQuote.Quote(method.Name)} uses OIDCClientAssertion, which is not supported. Leave it out of \"covers\""
+            );
+        }
+
         var set = rules.Select(ToRuleBody).DistinctBy(static it => it.ToJsonString());
         body[Rules] = new JsonArray([.. set.OrderBy(static it => it.ToJsonString(), StringComparer.Ordinal)]);
         return new ManagedObject(this, method.Name) { Body = body };

@@ -1,3 +1,4 @@
+using System.Net;
 using Xunit;
 using static Praetor.Tests.Apply.Examples;
 
@@ -44,6 +45,93 @@ public sealed class ExistingStateTests
 
         (await checkout.RunAsync(cluster, "apply")).ExpectNoWrite(1, "incompatible with L7 intentions");
         await checkout.With("config/i.hcl", Intentions("Action = \"allow\"")).ConvergeAsync(cluster);
+    }
+
+    /// <summary>The router does not name the changed service, so only its intentions make the servers check it.</summary>
+    [Fact]
+    public async Task A_change_that_breaks_a_distant_service_with_intentions_is_rejected_as_by_the_servers()
+    {
+        const string Remote = """{"Kind":"service-resolver","Name":"c","Redirect":{"Datacenter":"dc2"}}""";
+        await using var cluster = await TestCluster.StartAsync();
+        using var checkout = new Checkout("config/")
+            .With("config/p.hcl", Entry("proxy-defaults", "global", """Config { protocol = "http" }"""))
+            .With("config/a.hcl", Router("a", "b"))
+            .With(
+                "config/e.hcl",
+                Entry(
+                    "exported-services",
+                    "default",
+                    """Services = [{ Name = "a", Consumers = [{ Peer = "east" }] }]"""
+                )
+            )
+            .With("config/b.hcl", Entry("service-resolver", "b", """Redirect { Service = "c" }"""))
+            .With(
+                "config/i.hcl",
+                Entry("service-intentions", "a", """Sources = [{ Name = "ui", Action = "allow" }]""")
+            );
+        await checkout.ConvergeAsync(cluster);
+
+        var (status, error) = await cluster.SendAsync("PUT", "/v1/config", Remote);
+
+        Assert.NotEqual(HttpStatusCode.OK, status);
+        (await checkout.With("config/c.json", Remote).RunAsync(cluster, "apply")).ExpectNoWrite(1, error.Trim());
+    }
+
+    [Fact]
+    public async Task Other_rules_in_a_stored_policy_are_drift()
+    {
+        await using var cluster = await TestCluster.StartAsync();
+        await cluster.CreatePolicyAsync("p", "acl = \"write\"");
+        using var checkout = new Checkout("policies/").With("policies/p.hcl", "acl = \"read\"");
+
+        (await checkout.RunAsync(cluster, "diff")).Expect(2, "-acl = \"write\"", "+acl = \"read\"");
+        await checkout.ConvergeAsync(cluster);
+    }
+
+    [Fact]
+    public async Task A_pruned_key_that_changes_during_the_run_survives()
+    {
+        await using var cluster = await TestCluster.StartAsync();
+        await cluster.CallAsync("PUT", "/v1/kv/a", "old");
+        using var checkout = new Checkout("kv/").With("prune.txt", "kv/a");
+        checkout.Intercept = async request =>
+        {
+            if (request.Method == HttpMethod.Put)
+            {
+                await cluster.CallAsync("PUT", "/v1/kv/a", "new");
+            }
+
+            return null;
+        };
+
+        (await checkout.RunAsync(cluster, "apply")).Expect(1, "Remaining: delete kv/a");
+
+        Assert.Equal("new", await cluster.CallAsync("GET", "/v1/kv/a?raw"));
+    }
+
+    /// <summary>Praetor stores no such auth method, so the test supplies the response.</summary>
+    [Fact]
+    public async Task The_private_key_of_a_client_assertion_is_not_exported()
+    {
+        const string Method = $$"""
+            {"Name": "sso", "Type": "oidc", "Config": {"OIDCClientAssertion": {"PrivateKey": {"PemKey": "{{Checkout.Secret}}"} } } }
+            """;
+        await using var cluster = await TestCluster.StartAsync();
+        using var checkout = new Checkout("auth-methods/");
+        checkout.Intercept = static request =>
+            Task.FromResult(
+                request.RequestUri?.AbsolutePath switch
+                {
+                    "/v1/acl/auth-methods" => new HttpResponseMessage { Content = new StringContent($"[{Method}]") },
+                    "/v1/acl/auth-method/sso" => new HttpResponseMessage { Content = new StringContent(Method) },
+                    _ => null,
+                }
+            );
+
+        var result = await checkout.RunAsync(cluster, "export");
+
+        Assert.DoesNotContain(Checkout.Secret, checkout.Dump(), StringComparison.Ordinal);
+        result.Expect(1, "\"sso\" uses OIDCClientAssertion");
     }
 
     [Fact]
