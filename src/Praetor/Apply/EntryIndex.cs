@@ -10,20 +10,19 @@ internal sealed class EntryIndex
     private readonly Dictionary<string, SortedDictionary<string, ConfigEntry>> _kinds = [];
     private readonly Dictionary<(string Kind, string Key), SortedSet<string>> _links = [];
 
-    private List<string> _invalid = [];
-
-    public bool HasInvalidIntentions => _invalid.Count > 0;
+    // Without this, each change would check all intentions, and a run would be quadratic.
+    private UncheckedNames? _unchecked;
 
     /// <summary>While the intentions of one service are invalid, the servers also reject unrelated changes.</summary>
-    public void FindInvalidIntentions() =>
-        _invalid = [
-            .. from entry in GetKind(ConfigEntryKinds.ServiceIntentions).Values
-            where EntryChecks.ValidateWrite(CreateSet(entry), entry) is not null
-            select entry.Name,
-        ];
+    public bool HasInvalidIntentions() =>
+        GetKind(ConfigEntryKinds.ServiceIntentions).Values.Any(it => EntryChecks.ValidateWrite(Entries, it) is not null);
 
+    private EntrySet Entries => new(Find, kind => GetKind(kind).Values, ListLinked) { Unchecked = _unchecked };
+
+    /// <summary>Stores a config entry without any check.</summary>
     public void Put(ConfigEntry entry)
     {
+        _unchecked = null;
         Remove(entry);
         var name = NameCase.Lower(entry.Name);
         GetKind(entry.Kind)[name] = ProxyProtocol.Filled(entry);
@@ -37,23 +36,27 @@ internal sealed class EntryIndex
     /// <summary>Makes the change, or returns the error with which the servers would reject it.</summary>
     public string? TryChange(ConfigEntry entry, bool isDeletion)
     {
-        var entries = CreateSet(entry);
         var fault = isDeletion
-            ? EntryChecks.ValidateDeletion(entries, entry)
-            : EntryChecks.ValidateWrite(entries, ProxyProtocol.Filled(entry));
-        if (fault is null && isDeletion)
+            ? EntryChecks.ValidateDeletion(Entries, entry)
+            : EntryChecks.ValidateWrite(Entries, ProxyProtocol.Filled(entry));
+        if (fault is not null)
+        {
+            return fault;
+        }
+
+        var known = UncheckedNames.After(_unchecked, entry.Kind, entry.Name, isDeletion);
+        if (isDeletion)
         {
             Remove(entry);
         }
-        else if (fault is null)
+        else
         {
             Put(entry);
         }
 
-        return fault;
+        _unchecked = known;
+        return null;
     }
-
-    private EntrySet CreateSet(ConfigEntry changed) => new(Find, kind => List(kind, changed), ListLinked);
 
     private void Remove(ConfigEntry entry)
     {
@@ -74,33 +77,4 @@ internal sealed class EntryIndex
 
     private IEnumerable<ConfigEntry> ListLinked(string kind, string key) =>
         _links.TryGetValue((kind, NameCase.Lower(key)), out var names) ? names.Select(it => GetKind(kind)[it]) : [];
-
-    /// <summary>
-    /// A change to one service can invalidate only the intentions of the services that route to it. Listing all
-    /// intentions for each change would make a run quadratic.
-    /// </summary>
-    private IEnumerable<ConfigEntry> List(string kind, ConfigEntry changed)
-    {
-        var affectsAll =
-            changed.Kind
-            is ConfigEntryKinds.ProxyDefaults
-                or ConfigEntryKinds.SamenessGroup
-                or ConfigEntryKinds.JwtProvider;
-        if (kind != ConfigEntryKinds.ServiceIntentions || affectsAll)
-        {
-            return GetKind(kind).Values;
-        }
-
-        // The empty key finds the config entries that name too many services for the index.
-        List<string> reached = [changed.Name, ""];
-        var seen = new HashSet<string>(reached, NameCase.Comparer);
-        for (var at = 0; at < reached.Count; at++)
-        {
-            var service = reached[at];
-            var sources = RoutingEntries.Kinds.SelectMany(it => ListLinked(it, service));
-            reached.AddRange(sources.Select(static it => it.Name).Where(seen.Add));
-        }
-
-        return reached.Concat(_invalid).Select(it => Find(kind, it)).OfType<ConfigEntry>();
-    }
 }

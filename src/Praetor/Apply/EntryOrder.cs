@@ -38,6 +38,7 @@ internal sealed class EntryOrder(ClusterState state)
     ];
 
     private readonly EntryIndex _entries = new();
+    private bool _hasInvalidIntentions;
 
     // A union-find structure of the names that some config entry links, before or after the changes.
     private readonly Dictionary<string, string> _parents = new(NameCase.Comparer);
@@ -65,7 +66,7 @@ internal sealed class EntryOrder(ClusterState state)
             Link(entry);
         }
 
-        _entries.FindInvalidIntentions();
+        _hasInvalidIntentions = _entries.HasInvalidIntentions();
         foreach (var change in changes)
         {
             Link(ConfigType.GetEntry(change.Subject));
@@ -118,7 +119,7 @@ internal sealed class EntryOrder(ClusterState state)
     private string FindLane(Change change) =>
         ConfigType.GetEntry(change.Subject) is { Kind: not ConfigEntryKinds.SamenessGroup } entry
         && !state.LacksEntries
-        && !_entries.HasInvalidIntentions
+        && !_hasInvalidIntentions
             ? FindRoot(entry.Name)
             : "";
 
