@@ -22,17 +22,9 @@ internal static class SessionPermissions
                 return session with { Teams = null };
             }
 
-            if (permissions.ListSessionTeams(session.Node) is not [_, ..] teams)
-            {
-                return denial;
-            }
-
-            // A session sets the status of the checks that follow its name, and these may belong to another team.
-            return state
-                    .ChecksSetBy(session)
-                    .Select(it => permissions.RequireWrite(it))
-                    .FirstOrDefault(static it => it is not null)
-                ?? RpcResult.Success(session with { Teams = teams });
+            return permissions.ListSessionTeams(session.Node) is [_, ..] teams
+                ? RpcResult.Success(session with { Teams = teams })
+                : denial;
         }
 
         /// <summary>Requires the permission to renew or destroy a stored session.</summary>

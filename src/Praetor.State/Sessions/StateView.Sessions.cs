@@ -1,3 +1,4 @@
+using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Sessions;
 using Praetor.State.Tables;
@@ -21,9 +22,18 @@ public sealed partial class StateView
     }
 
     /// <summary>The checks of the type <c>session</c> whose status the session sets.</summary>
+    /// <remarks>
+    /// Any team can choose any name on any node, and a critical check ends the sessions that depend on it. A team's
+    /// session therefore sets only the checks of its own services.
+    /// </remarks>
     public IReadOnlyList<HealthCheck> ChecksSetBy(Session session) =>
         ToList(Schema.ChecksBySessionName.Prefix(_view, Keys.Create(session.Node, session.Name)))
-            .FindAll(check => check.Definition.SessionName == session.Name);
+            .FindAll(check =>
+                check.Definition.SessionName == session.Name
+                && (
+                    session.Teams is not [_, ..] teams || teams.Any(it => new TeamScope(it).Contains(check.ServiceName))
+                )
+            );
 
     /// <summary>All sessions, by ID.</summary>
     public Indexed<IReadOnlyList<Session>> SessionList(WatchSet? watch)

@@ -331,29 +331,38 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Session_cannot_set_the_status_of_a_check_of_another_team()
+    public async Task Session_sets_only_the_checks_of_its_own_team()
     {
-        var registration = new RegisterRequest
-        {
-            Token = Root,
-            Node = "n",
-            Address = "10.0.0.1",
-            Service = new() { Service = "payments" },
-            Check = new()
-            {
-                CheckID = "leads",
-                ServiceID = "payments",
-                Type = "session",
-                Definition = new() { SessionName = "leader" },
-            },
-        };
-        await _server.CallAsync(CatalogMethods.Register, registration);
+        await AddSessionCheckAsync("payments", "leader");
 
-        Assert.Equal(
-            RpcErrorCode.PermissionDenied,
-            (await CreateSessionAsync(_shop.SecretID, new() { Name = "leader" })).Error?.Code
-        );
+        Assert.Null((await CreateSessionAsync(_shop.SecretID, new() { Name = "leader" })).Error);
+        Assert.Equal(HealthStatus.Critical, await ReadCheckStatusAsync("payments"));
+
         Assert.Null((await CreateSessionAsync(_payments.SecretID, new() { Name = "leader" })).Error);
+        Assert.Equal(HealthStatus.Passing, await ReadCheckStatusAsync("payments"));
+    }
+
+    [Fact]
+    public async Task End_of_a_session_spares_a_later_check_of_another_team_and_its_sessions()
+    {
+        var earlier = (await CreateSessionAsync(_shop.SecretID, new() { Name = "leader" })).Value;
+        await AddSessionCheckAsync("payments", "leader");
+        var dependent = new Session { Name = "leader", ServiceChecks = [new() { ID = "leads" }] };
+        var id = (await CreateSessionAsync(_payments.SecretID, dependent)).Value;
+
+        await _server.CallAsync(
+            SessionMethods.Apply,
+            new()
+            {
+                Token = _shop.SecretID,
+                Op = SessionOp.Destroy,
+                Session = new() { ID = earlier },
+            }
+        );
+
+        var sessions = (await _server.CallAsync(SessionMethods.List, new() { Token = Root })).Sessions;
+        Assert.Equal(id, Assert.Single(sessions ?? []).ID);
+        Assert.Equal(HealthStatus.Passing, await ReadCheckStatusAsync("payments"));
     }
 
     [Fact]
@@ -538,6 +547,32 @@ public sealed class TeamTests : IAsyncLifetime
                 TestContext.Current.CancellationToken
             )
         ).Error;
+
+    private async Task AddSessionCheckAsync(string service, string sessionName) =>
+        await _server.CallAsync(
+            CatalogMethods.Register,
+            new()
+            {
+                Token = Root,
+                Node = "n",
+                Address = "10.0.0.1",
+                Service = new() { Service = service },
+                Check = new()
+                {
+                    CheckID = "leads",
+                    ServiceID = service,
+                    Type = "session",
+                    Status = HealthStatus.Critical,
+                    Definition = new() { SessionName = sessionName },
+                },
+            }
+        );
+
+    private async Task<string> ReadCheckStatusAsync(string service)
+    {
+        var reply = await _server.CallAsync(HealthMethods.ServiceChecks, new() { Token = Root, ServiceName = service });
+        return Assert.Single(reply.HealthChecks ?? []).Status;
+    }
 
     private async Task<RpcResult<string>> CreateSessionAsync(string secret, Session session) =>
         await _server.TryAsync(
