@@ -1,0 +1,1 @@
+import{Ln as e,dt as t}from"./index-DhEzHzns.js";var n=e().createContext(!1);function r(e,n=`acl`,r=``){return!t({dc:e,resources:[n]},`write`,r).lacking?.length}export{r as n,n as t};
