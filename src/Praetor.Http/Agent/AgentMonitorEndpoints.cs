@@ -1,7 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Logging;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -20,7 +19,7 @@ internal sealed class AgentMonitorEndpoints(ApiAgent agent)
 
     private async ValueTask MonitorAsync(ApiExchange exchange)
     {
-        if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        if (!await _permissions.MayReadLogAsync(exchange))
         {
             return;
         }

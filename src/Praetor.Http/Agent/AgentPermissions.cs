@@ -36,6 +36,14 @@ internal sealed class AgentPermissions(ApiAgent agent)
     }
 
     /// <summary>
+    /// A team's member has <c>agent:read</c> only for <c>praetor status</c>. The log names people and other teams' keys, so such a
+    /// token needs <c>agent:write</c>.
+    /// </summary>
+    public async ValueTask<bool> MayReadLogAsync(ApiExchange exchange) =>
+        await ResolveAsync(exchange) is { } authorizer
+        && await MayAsync(exchange, AclResource.Agent, authorizer.AllowsAny(AclResource.Team, AclAccess.Read) ? AclAccess.Write : AclAccess.Read);
+
+    /// <summary>
     /// Whether the client may make a change to the agent's services or checks. If not, responds with an error.
     /// </summary>
     public async ValueTask<bool> MayChangeAsync(

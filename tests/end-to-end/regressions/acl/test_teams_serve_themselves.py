@@ -34,6 +34,10 @@ def test_administrator_adds_an_instance_and_repeats_both_commands(acl_agent):
     assert (list_acl_objects(acl_agent), acl_agent.manage("GET", "/v1/agent/services")) == before
     assert "shop-api" in before[1]
 
+    # The invalid level makes a permitted request fail with 400, instead of streaming.
+    log = acl_agent.get("/v1/agent/monitor?loglevel=none", headers=build_token_header(admin))
+    assert log.status == 403, "the agent's log names other teams' keys"
+
     for field in (
         {"AccessorID": "6a1253d2-1785-24fd-91c2-f8e78c745511"},
         {"SecretID": "6a1253d2-1785-24fd-91c2-f8e78c745511"},

@@ -153,8 +153,8 @@ def build_requests(rng, agent, objects):
             {"Service": name, "ServiceID": pick([other, ""]), "Node": "ext", "Rotate": rng.random() < 0.2},
         ]
     )
-    command = {"Node": agent.node, "ServiceID": other, "ServiceName": name, "Weights": {"Passing": 2, "Warning": 1}}
-    actions = ["register", "deregister", "set-weights", "start-maintenance", "end-maintenance"]
+    command = {"Node": agent.node, "ServiceID": other, "ServiceName": name, "Keep": 1, "Weights": {"Passing": 2, "Warning": 1}}
+    actions = ["register", "deregister", "set-weights", "start-maintenance", "end-maintenance", "drain"]
     return {
         "/v1/acl/token": ("", {"Roles": [{"Name": f"team-{team}-admin"}]}),
         "/v1/acl/token/": (pick_id("token") + pick(["", "/clone"]), {}),
@@ -192,6 +192,7 @@ def build_requests(rng, agent, objects):
         "/v1/peering/token": ("", {"PeerName": "peer"}),
         "/v1/praetor/agent-command": ("", {**command, "Action": pick(actions)}),
         "/v1/praetor/cluster-version/hold": ("?version=2", None),
+        "/v1/praetor/drain/checks": (f"?service={name}", None),
         "/v1/praetor/journal/kv/": (key + pick(["", "?recurse"]), None),
         TEAM_TOKENS: (team, grant),
         f"DELETE {TEAM_TOKENS}": (f"{team}/{pick_id('token')}", None),

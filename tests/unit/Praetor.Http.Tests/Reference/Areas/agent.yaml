@@ -69,7 +69,7 @@ operations:
     description: >-
       Sends the agent's log lines until the client disconnects. If the client reads too slowly, a warning replaces the
       dropped lines.
-    permission: "`agent:read` on the agent's node."
+    permission: "`agent:read` on the agent's node. A token with a `team` rule needs `agent:write`."
     example: /v1/agent/monitor?loglevel=debug
     parameters:
       loglevel: >-
