@@ -42,6 +42,9 @@ internal sealed class AliasChecks(
     // The timeout for resolving all tokens of a round, so that unreachable servers do not hold up the statuses.
     private static readonly TimeSpan TokensWaitMax = TimeSpan.FromSeconds(1);
 
+    // Whether the last round has hidden outputs because it could not resolve their tokens. The next round then visits all checks.
+    private bool _hasTimedOut;
+
     /// <summary>Updates the alias checks until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -65,7 +68,8 @@ internal sealed class AliasChecks(
                     continue;
                 }
 
-                var changed = current.Remote == seen.Remote ? current.Local.ListSince(seen.Local) : null;
+                var changed =
+                    current.Remote == seen.Remote && !_hasTimedOut ? current.Local.ListSince(seen.Local) : null;
                 seen = current;
                 nodes.Follow(view.NodeAliasChecks.Where(IsRemote).Select(GetTargetNode).ToHashSet(), stopping);
                 await UpdateAsync(view, changed, stopping);
@@ -119,6 +123,8 @@ internal sealed class AliasChecks(
                 runner.Publish(entry.Check.CheckID, entry.Registration, result.Status, result.Output, runner.Now);
             }
         }
+
+        _hasTimedOut = timeout.IsOver;
     }
 
     /// <summary>

@@ -22,8 +22,10 @@ internal readonly record struct QuerySample(Zone? Zone, RecordType Type, int Rec
     /// <summary>The limit for the query, or 0 for none. It leaves room for instances that share an address.</summary>
     public int Limit => Records + (Records / 2);
 
+    /// <summary>An AAAA query gets no limit. Most services lack IPv6 addresses, so their sample would never be enough.</summary>
     public static QuerySample For(Zone zone, RecordType type, ResponseLimits limits) =>
-        Math.Min(limits.AnswersMax, limits.SizeMax / RecordBytesMin) is < RecordsMax and var fitting
+        type != RecordType.Aaaa
+        && Math.Min(limits.AnswersMax, limits.SizeMax / RecordBytesMin) is < RecordsMax and var fitting
             ? new(zone, type, fitting + 1)
             : default;
 

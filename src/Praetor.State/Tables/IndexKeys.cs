@@ -25,12 +25,31 @@ internal struct IndexKeys(byte[] suffix)
         : _first is null ? []
         : new ReadOnlySpan<byte[]>(in _first);
 
+    public readonly bool Contains(ReadOnlySpan<byte> wanted)
+    {
+        foreach (var key in All)
+        {
+            if (wanted.SequenceEqual(key))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <summary>Adds a key of names, as <see cref="Keys"/> makes them.</summary>
     public void Add(params ReadOnlySpan<string> names) => Add(Keys.In(stackalloc byte[KeyWriter.StackSize], names));
 
+    /// <summary>Adds a key unless the record has it already, as when two hashes collide.</summary>
     public void Add(ReadOnlySpan<byte> key)
     {
         byte[] whole = [.. key, .. suffix];
+        if (Contains(whole))
+        {
+            return;
+        }
+
         if (_first is null)
         {
             _first = whole;

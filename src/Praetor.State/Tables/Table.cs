@@ -172,7 +172,7 @@ internal sealed class TableIndex<T>
         var keysAfter = Keys(primaryKey, after);
         foreach (var key in keysBefore.All)
         {
-            if (!Contains(keysAfter.All, key))
+            if (!keysAfter.Contains(key))
             {
                 transaction.Remove(Tree, key);
             }
@@ -184,19 +184,6 @@ internal sealed class TableIndex<T>
             var displaced = transaction.Set(Tree, key, after!);
             Invariant.Check(displaced is null || displaced == before, "A unique index has one record for a key.");
         }
-    }
-
-    private static bool Contains(ReadOnlySpan<byte[]> keys, ReadOnlySpan<byte> wanted)
-    {
-        foreach (var key in keys)
-        {
-            if (wanted.SequenceEqual(key))
-            {
-                return true;
-            }
-        }
-
-        return false;
     }
 
     private IndexKeys Keys(byte[] primaryKey, T? record)

@@ -47,6 +47,25 @@ public sealed class CatalogIndexTests
         Assert.InRange(allocated[^1], 0, 2 * allocated[10]);
     }
 
+    /// <summary>Bug: the index got the same key twice, which ended the server. The hash differs in each process.</summary>
+    [Fact]
+    public void Node_whose_pairs_have_the_same_hash_is_found_by_each_pair()
+    {
+        var byHash = new Dictionary<int, string>();
+        var second = Enumerable
+            .Range(0, int.MaxValue)
+            .Select(static n => $"k{n}")
+            .First(it => !byHash.TryAdd(HashCode.Combine(it, "v"), it));
+        string[] keys = [byHash[HashCode.Combine(second, "v")], second];
+
+        Register("n", "", WireMap.FromArrays<string>([.. keys], ["v", "v"]), "web");
+
+        Assert.All(
+            keys,
+            key => Assert.Single(_state.Now.Nodes(null, "", WireMap.FromArrays<string>([key], ["v"])).Value)
+        );
+    }
+
     private void Change(Random random, string peer)
     {
         var node = $"{(random.Next(9) == 0 ? 'N' : 'n')}{random.Next(200)}";
