@@ -176,7 +176,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             (output, ended) =>
                 envelope is null
                     ? WritePlaintextAsync(output, ended)
-                    : AgeWriter.EncryptAsync(envelope, output, it => WritePlaintextAsync(it, ended), ended),
+                    : AgeEncryptingStream.EncryptAsync(envelope, output, it => WritePlaintextAsync(it, ended), ended),
             cancellationToken
         );
         try

@@ -7,7 +7,7 @@ namespace Praetor.Model.Recovery;
 
 /// <summary>
 /// Writes and opens the header of an age file (https://age-encryption.org/v1) for an X25519 recipient, which is the
-/// recovery key. <see cref="AgeWriter"/> and <see cref="AgeReader"/> handle the rest of the file.
+/// recovery key. <see cref="AgeEncryptingStream"/> and <see cref="AgeReader"/> handle the rest of the file.
 /// </summary>
 public static class AgeHeader
 {

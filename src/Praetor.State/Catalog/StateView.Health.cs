@@ -116,14 +116,12 @@ public sealed partial class StateView
         }
 
         // Looking up a node's instances costs about as much as testing eight instances.
-        return NodeMetaIndex.Find(_view, service.Peer, nodeMeta, countMax: instances.Count / 8) is { } nodes
-            ?
-            [
-                .. nodes.SelectMany(node =>
-                    ToList(Schema.Instances.Prefix(_view, Keys.Create(service.Peer, service.Name, node.Name)))
-                ),
-            ]
-            : [.. instances.Where(it => InstanceFilter.HasMeta(it.Node?.Meta, nodeMeta))];
+        var wanted = NodeMetaIndex.Find(_view, service.Peer, nodeMeta, countMax: instances.Count / 8) is { } nodes
+            ? nodes.SelectMany(node =>
+                ToList(Schema.Instances.Prefix(_view, Keys.Create(service.Peer, service.Name, node.Name)))
+            )
+            : instances.Where(it => InstanceFilter.HasMeta(it.Node?.Meta, nodeMeta));
+        return wanted.ToList();
     }
 
     /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain.</param>

@@ -187,7 +187,7 @@ public sealed class CatalogBeforeResponseTests
         {
             Assert.Null(await agent.Registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None));
             await agent.Registrar.ReportAsync("service:web", HealthStatus.Passing, "", CancellationToken.None);
-            foreach (var isEnabled in new[] { true, false })
+            foreach (var isEnabled in (bool[])[true, false])
             {
                 _catalog.FailureShare = 1;
                 await agent.Registrar.SetServiceMaintenanceAsync(

@@ -78,7 +78,7 @@ public sealed class SnapshotDecryptTests : IEntropy, IDisposable
     {
         var ended = TestContext.Current.CancellationToken;
         using var file = new MemoryStream();
-        await AgeWriter.EncryptAsync(
+        await AgeEncryptingStream.EncryptAsync(
             AgeHeader.Create(Key.Public.PublicKey, this),
             file,
             it => it.WriteAsync(Plain, ended).AsTask(),

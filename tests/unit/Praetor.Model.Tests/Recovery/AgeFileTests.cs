@@ -116,7 +116,7 @@ public sealed class AgeFileTests : IEntropy
     private async Task<byte[]> EncryptAsync(byte[] plain)
     {
         using var output = new MemoryStream();
-        await AgeWriter.EncryptAsync(
+        await AgeEncryptingStream.EncryptAsync(
             AgeHeader.Create(Key.Public.PublicKey, this),
             output,
             it => it.WriteAsync(plain, CancellationToken.None).AsTask(),

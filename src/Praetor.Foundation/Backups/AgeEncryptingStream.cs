@@ -1,14 +1,14 @@
 namespace Praetor.Foundation.Backups;
 
 /// <summary>Writes an age file. It holds one chunk of 64 KiB, whatever the size of the file.</summary>
-public sealed class AgeWriter : Stream
+public sealed class AgeEncryptingStream : Stream
 {
     private readonly Stream _output;
     private readonly AgeChunks _chunks;
     private readonly byte[] _chunk = new byte[AgeChunks.PlainBytes + AgeChunks.TagBytes];
     private int _length;
 
-    private AgeWriter(Stream output, AgeEnvelope envelope)
+    private AgeEncryptingStream(Stream output, AgeEnvelope envelope)
     {
         _output = output;
         _chunks = new AgeChunks(envelope.FileKey, envelope.Nonce);
@@ -39,7 +39,7 @@ public sealed class AgeWriter : Stream
         CancellationToken cancellationToken
     )
     {
-        await using var writer = new AgeWriter(output, envelope);
+        await using var writer = new AgeEncryptingStream(output, envelope);
         await output.WriteAsync(envelope.Header, cancellationToken);
         await output.WriteAsync(envelope.Nonce, cancellationToken);
         await write(writer);
