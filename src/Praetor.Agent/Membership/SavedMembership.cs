@@ -31,6 +31,24 @@ public sealed class SavedMembership(IDisk disk)
         await AgentPools.SaveKeysAsync(disk, admission.GossipKeys ?? [], isServer);
     }
 
+    /// <summary>
+    /// Drops the agent token and the recovery token from <c>acl set-agent-token</c>, which would override the configured
+    /// tokens. A running agent notices that at its next reload.
+    /// </summary>
+    /// <returns>The dropped recovery token, or null.</returns>
+    public async Task<string?> DropOwnTokensAsync()
+    {
+        var tokens = TokenFile.Read(disk) ?? [];
+        var recovery = tokens.GetValueOrDefault(AgentTokenKind.AgentRecovery);
+        if (tokens.Remove(AgentTokenKind.Agent) || recovery is not null)
+        {
+            tokens.Remove(AgentTokenKind.AgentRecovery);
+            await TokenFile.WriteAsync(disk, tokens);
+        }
+
+        return recovery;
+    }
+
     /// <summary>An agent without a keyring file fetches the keys at its start.</summary>
     private bool HasKeys(IReadOnlyList<string> keys)
     {

@@ -57,7 +57,7 @@ internal sealed class BackupIdentity(StateStore store, ServerSettings settings, 
         publicKey is not null && seams.Entropy is { } entropy
             ? AgeHeader.Create(publicKey, entropy)
             : throw new IOException(
-                "backups must be encrypted, but the cluster has no usable recovery key. Run `praetor settings recovery-key -replace`"
+                "backups must be encrypted, but the cluster has no usable recovery key. Run `praetor settings recovery-key -replace`, or `praetor settings backup-encryption off`"
             );
 
     /// <summary>

@@ -26,6 +26,14 @@ internal static class TokenUses
             uses[initial.AccessorID] = "acl.tokens.initial_management, from which a leader would create it again";
         }
 
+        foreach (var query in state.PreparedQueries(null).Value)
+        {
+            if (state.AclTokenBySecret(query.Token) is { } captured)
+            {
+                uses[captured.AccessorID] = $"the prepared query {query.ID}";
+            }
+        }
+
         var byNode = (
             from token in state.AclTokens()
             from identity in token.NodeIdentities ?? []

@@ -92,16 +92,19 @@ internal sealed class CARotation(CommandContext context, MachineFiles files, Age
                 ? null
                 : $"{Node} does not trust the new CA yet. First run `praetor machine ca trust` here."
         );
-        Require(CanUse([kept]) ? null : $"{Node} still uses the other CA. First run `praetor machine ca use` here.");
+        var abandons = kept != _trusted[^1];
+        Require(
+            abandons && pems.Count > 1
+                ? $"The file is from an earlier rotation than the one that {Node} has begun. Pass the newest ca.pem."
+                : null
+        );
+        Require(CanUse([kept]) ? null : DescribeOtherCA([Node], abandons));
         var isChange = _trusted.Count > 1;
         if (isChange)
         {
             var members = await _agent.ListMembersAsync(cancellationToken);
-            Require(
-                ValidateServers(
-                    await new ServerProbes(config, _trusted, kept).ProbeAllAsync(members, cancellationToken)
-                )
-            );
+            var servers = await new ServerProbes(config, _trusted, kept).ProbeAllAsync(members, cancellationToken);
+            Require(ValidateServers(servers, abandons));
         }
 
         // A server keeps its tag until it restarts. A client agent without a certificate has no API yet, and reads the

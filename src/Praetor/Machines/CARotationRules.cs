@@ -29,18 +29,26 @@ internal static class CARotationRules
     }
 
     /// <summary>A node that trusts only the new CA would lose every server that still uses the old one.</summary>
-    public static string? ValidateServers(IReadOnlyList<ProbedServer> servers)
+    /// <param name="abandons">Whether the node would keep the old CA instead.</param>
+    public static string? ValidateServers(IReadOnlyList<ProbedServer> servers, bool abandons)
     {
         var lagging = servers.Where(static it => it.CA == ServerCA.Other).Select(static it => it.Name).ToList();
         if (lagging.Count > 0)
         {
-            return $"These servers still use the other CA: {FormatNames(lagging)}. Run `praetor machine ca use` on them.";
+            return DescribeOtherCA(lagging, abandons);
         }
 
         return servers.Any(static it => it.CA == ServerCA.Wanted)
             ? null
             : "No server responds with a certificate from the CA that would remain. Check that the servers are running.";
     }
+
+    /// <summary>There is no way back after <c>use</c>, because that step has replaced the server's old key.</summary>
+    public static string DescribeOtherCA(List<string> servers, bool abandons) =>
+        abandons
+            ? $"The rotation cannot be abandoned, because these servers have the key of the new CA: {FormatNames(servers)}. "
+                + "Complete it with ca.pem and ca-key.pem from `praetor machine ca new`."
+            : $"These servers still use the other CA: {FormatNames(servers)}. Run `praetor machine ca use` on them.";
 
     /// <summary>Whether the node reaches none of the other servers, so that its restart cannot cost the quorum.</summary>
     public static bool IsCutOff(ClusterStatus status, string node) =>

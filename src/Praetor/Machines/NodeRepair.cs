@@ -42,24 +42,23 @@ internal sealed class NodeRepair(MachineFiles files, AgentConfig existing)
         using var held = files.TryLockData();
         var isRunning = held is null;
         var saved = new SavedMembership(_disk);
-        var replacement = new TokenReplacement(files, existing);
+        var replacement = new TokenReplacement(files, existing, saved);
+        var node = new RepairedNode
+        {
+            AgentToken = existing.Acl.Agent,
+            NodeId = NodeIdentity.Read(_disk) ?? "",
+            RaftClusterId = existing.Node.Server ? ReadServerClusterId() : "",
+            Address = (isRunning ? existing : wanted).Addresses.Advertise.ToString(),
+            IsDryRun = isRunning,
+            NextAgentToken = replacement.NextAgentToken,
+        };
         if (ReplacesToken)
         {
-            await replacement.BeginAsync();
+            await replacement.BeginAsync(() => request(node with { IsDryRun = true }));
+            node = node with { NextAgentToken = replacement.NextAgentToken, ReplacesToken = true };
         }
 
-        var admission = await request(
-            new()
-            {
-                AgentToken = existing.Acl.Agent,
-                NodeId = NodeIdentity.Read(_disk) ?? "",
-                RaftClusterId = existing.Node.Server ? ReadServerClusterId() : "",
-                Address = (isRunning ? existing : wanted).Addresses.Advertise.ToString(),
-                IsDryRun = isRunning,
-                NextAgentToken = replacement.NextAgentToken,
-                ReplacesToken = ReplacesToken,
-            }
-        );
+        var admission = await request(node);
         var isReplaced = await replacement.FinishAsync(admission, isRunning, cancellationToken);
         if (ReplacesToken && !admission.HasNewToken)
         {

@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Agent.Membership;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
 using Praetor.Model.Machines;
@@ -10,16 +11,21 @@ namespace Praetor.Machines;
 /// The host's part of <c>join -repair -new-token</c>: docs/internals/machines.md. The node chooses its next secret, and
 /// saves it before the leader revokes the old one. Any later repair can therefore finish a command that was killed.
 /// </summary>
-internal sealed class TokenReplacement(MachineFiles files, AgentConfig existing)
+internal sealed class TokenReplacement(MachineFiles files, AgentConfig existing, SavedMembership saved)
 {
     private (string AgentToken, string OldRecoveryToken)? _pending = files.ReadPendingTokens();
 
     /// <summary>Empty unless a replacement is unfinished.</summary>
     public string NextAgentToken => _pending?.AgentToken ?? "";
 
-    public async Task BeginAsync()
+    /// <summary>
+    /// Keeps the secret of an earlier attempt only if the leader may have accepted it. Such a secret can be old, and
+    /// every copy of the configuration directory has it.
+    /// </summary>
+    /// <param name="findToken">Asks the leader for the node's valid agent token. An empty token means none.</param>
+    public async Task BeginAsync(Func<Task<Admission>> findToken)
     {
-        if (_pending is null)
+        if (_pending is null || ((await findToken()).AgentToken is { Length: > 0 } valid && valid != NextAgentToken))
         {
             // Guid.NewGuid uses the system's cryptographic random number generator.
             _pending = (Guid.NewGuid().ToString(), existing.Acl.AgentRecovery);
@@ -36,24 +42,42 @@ internal sealed class TokenReplacement(MachineFiles files, AgentConfig existing)
             return false;
         }
 
-        var isAccepted = admission.AgentToken == next;
-        if (isAccepted && existing.Acl.Agent != next)
+        if (admission.AgentToken != next)
+        {
+            files.DeletePendingTokens();
+            return false;
+        }
+
+        if (existing.Acl.Agent != next)
         {
             await files.ReplaceSecretsAsync(admission);
         }
 
-        if (isAccepted && isRunning)
+        var config = files.Load();
+        var persisted = await saved.DropOwnTokensAsync();
+        if (isRunning)
         {
-            await ReloadAsync(oldRecoveryToken, cancellationToken);
+            await ReloadAsync(config, persisted ?? oldRecoveryToken, cancellationToken);
+        }
+
+        // No server knows a recovery token, so `revoke-older` could not end the old one later.
+        if (config.Acl.AgentRecovery == oldRecoveryToken)
+        {
+            throw new CommandException(
+                $"The agent token is new, but the old recovery token still works, because another file in {files.ConfigDir} sets it. Remove acl.tokens.agent_recovery from that file, and run this command again."
+            );
         }
 
         files.DeletePendingTokens();
-        return isAccepted;
+        return true;
     }
 
-    private async Task ReloadAsync(string oldRecoveryToken, CancellationToken cancellationToken)
+    private static async Task ReloadAsync(
+        AgentConfig config,
+        string oldRecoveryToken,
+        CancellationToken cancellationToken
+    )
     {
-        var config = files.Load();
         var agent = new OwnAgent(config, TimeProvider.System);
         try
         {

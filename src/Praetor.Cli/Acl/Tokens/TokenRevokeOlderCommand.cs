@@ -27,8 +27,9 @@ internal sealed class TokenRevokeOlderCommand : ApiCommand
             Deletes every ACL token that was created before TIME, except the anonymous
             token, and replaces the secret with which the servers call each other. Every
             program that still uses such a token stops working. The command fails while a
-            running node, an instance from "services add" or "gateway add", or DNS needs an
-            older token. It requires a token with acl:write that is newer than TIME.
+            running node, an instance from "services add" or "gateway add", a prepared query
+            or DNS needs an older token. It requires a token with acl:write that is newer
+            than TIME.
 
             Afterwards, restoring an earlier snapshot needs -allow-revoked-tokens. Run the
             command in each datacenter.

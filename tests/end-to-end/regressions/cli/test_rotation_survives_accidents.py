@@ -8,6 +8,7 @@ import glob
 import os
 import re
 import shutil
+import uuid
 
 import pytest
 
@@ -186,3 +187,76 @@ def test_repair_finishes_a_replacement_that_stopped_after_the_write_of_the_leade
     assert is_valid(read_token()), "the node has the new token"
     assert open(f"{client.data_dir}/node-id").read() == node_id, "the node keeps its ID"
     assert "do not recognize" not in client.run_cli("status").out, "the running agent uses the new token"
+
+
+@pytest.mark.full(reason="it starts the executable six times")
+def test_replacement_ends_tokens_that_override_the_secrets_file():
+    def read_token(name):
+        return re.search(name + r' = "(.*)"', open(f"{server.config_dir}/praetor-secrets.hcl").read())[1]
+
+    def works(secret):
+        return server.get("/v1/agent/self", headers={"X-Consul-Token": secret}).status == 200
+
+    def replace():
+        return server.set_up("join", "-repair", "-new-token", "-", input=invitation)
+
+    persisted, configured = str(uuid.uuid4()), str(uuid.uuid4())
+    server = Machine(0, "s1")
+    server.init()
+    server.configure({"acl": {"tokens": {"agent_recovery": configured}}}, name="zz-recovery")
+    for kind, secret in (("agent_recovery", persisted), ("agent", read_token("agent"))):
+        server.request("PUT", f"/v1/agent/token/{kind}", {"Token": secret}, server.management_headers)
+    assert works(persisted), "the persisted recovery token works"
+    invitation = run(server, "machine", "invite", "-config-dir", server.config_dir)
+
+    got = replace()
+    assert got.returncode == 1 and "Remove acl.tokens.agent_recovery" in got.err, f"the override is reported: {got.err}"
+    server.configure({}, name="zz-recovery")
+    got = replace()
+
+    assert got.returncode == 0, f"the replacement needs no restart: {got.err}"
+    assert not works(persisted) and not works(configured), "the old recovery tokens fail"
+    assert works(read_token("agent_recovery")), "the new recovery token works"
+    assert "do not recognize" not in server.run_cli("status").out, "the running agent uses the new agent token"
+
+
+@pytest.mark.full(reason="it starts the executable five times")
+def test_replacement_does_not_install_the_secret_of_a_rejected_attempt():
+    server = Machine(0, "s1")
+    server.init()
+    invitation = run(server, "machine", "invite", "-config-dir", server.config_dir)
+    unknown = re.sub(r"[0-9a-f]{8}-[0-9a-f-]{27}", str(uuid.uuid4()), invitation)
+    assert server.set_up("join", "-repair", "-new-token", "-", input=unknown).returncode == 1, "the leader rejects it"
+    copied = open(f"{server.config_dir}/tls/pending-tokens").read().split()[0]
+
+    got = server.set_up("join", "-repair", "-new-token", "-", input=invitation)
+
+    assert got.returncode == 0 and "has a new agent token" in got.out, f"the replacement works: {got.err}"
+    assert server.get("/v1/acl/token/self", headers={"X-Consul-Token": copied}).status == 403, "the copied secret fails"
+
+
+@pytest.mark.full(reason="it starts the executable twelve times")
+def test_rotation_can_be_abandoned_until_a_server_uses_the_new_ca():
+    def step(name, file):
+        return server.run_cli("machine", "ca", name, "-config-dir", server.config_dir, f"{directory}/{file}")
+
+    server = Machine(0, "s1", SETTINGS)
+    server.init()
+    before, directory = read_files(server), make_directory()
+    shutil.copy(f"{server.config_dir}/tls/servers-ca.pem", f"{directory}/old.pem")
+    run(server, "machine", "ca", "new", "-config-dir", server.config_dir, directory)
+    assert step("trust", "ca.pem").returncode == 0, "the server trusts both CAs"
+    old, new = re.findall(r"(?s)-----BEGIN.*?END CERTIFICATE-----\n", open(f"{directory}/ca.pem").read())
+    with open(f"{directory}/earlier.pem", "w") as file:
+        file.write(new + old)
+    assert "earlier rotation" in step("finish", "earlier.pem").err, "a file that ends with the old CA abandons nothing"
+
+    assert "Restart the agent" in step("finish", "old.pem").err, "the server must close the new CA's connections"
+    server.stop()
+    server.start()
+
+    assert step("finish", "old.pem").returncode == 0, "the rotation is abandoned"
+    assert read_files(server) == before, "the server has its old files"
+    assert step("trust", "ca.pem").returncode == 0, "the rotation can begin again"
+    assert "Restart the agent" in step("use", "ca-key.pem").err, "the server has the new key"
+    assert "cannot be abandoned" in step("finish", "old.pem").err, "the error says that there is no way back"

@@ -2,6 +2,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Machines;
+using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rotation;
 using Praetor.Model.Rpc;
 using Xunit;
@@ -180,6 +181,31 @@ public sealed partial class MachineTests
                     },
                 }
             );
+    }
+
+    [Fact]
+    public async Task Older_token_that_a_prepared_query_has_captured_is_in_use()
+    {
+        var captured = await CreateAsync(new() { Description = "captured" });
+        await _server.CallAsync(
+            PreparedQueryMethods.Apply,
+            new()
+            {
+                Token = Management,
+                Op = PreparedQueryOp.Create,
+                Query = new()
+                {
+                    Name = "db",
+                    Token = captured.SecretID,
+                    Service = new() { Service = "db" },
+                },
+            }
+        );
+
+        var older = await _server.CallAsync(RotationMethods.RevokeOlderTokens, await BeginRotationAsync());
+
+        var listed = Assert.Single(older.Tokens ?? [], it => it.AccessorID == captured.AccessorID);
+        Assert.StartsWith("the prepared query ", listed.UsedBy, StringComparison.Ordinal);
     }
 
     /// <summary>Notes the time, and creates a newer management token for the request.</summary>

@@ -41,9 +41,10 @@ public sealed class CARotationRulesTests
             new("old", ServerCA.Other),
         ];
 
-        Assert.Matches("other CA: old\\.", CARotationRules.ValidateServers(servers));
-        Assert.Null(CARotationRules.ValidateServers(servers[..2]));
-        Assert.Matches("No server responds", CARotationRules.ValidateServers(servers[..1]));
+        Assert.Matches("other CA: old\\.", CARotationRules.ValidateServers(servers, abandons: false));
+        Assert.Matches("cannot be abandoned", CARotationRules.ValidateServers(servers, abandons: true));
+        Assert.Null(CARotationRules.ValidateServers(servers[..2], abandons: false));
+        Assert.Matches("No server responds", CARotationRules.ValidateServers(servers[..1], abandons: false));
     }
 
     [Theory]
