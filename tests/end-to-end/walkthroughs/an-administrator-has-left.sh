@@ -80,9 +80,10 @@ writer=${started[-1]}
 
 echo "= Steps 1 to 3"
 follow s1 'since=$('
+follow s1 'recovery-key -replace'
 follow s1 'global-management'
 leaver=$(on s1 curl -fsS -H "X-Consul-Token: $(cat leaver.token)" localhost:8500/v1/acl/token/self | grep -oP '"AccessorID": ?"\K[^"]+')
-follow s1 'recovery-key -replace' "s/ACCESSOR_ID/$leaver/"
+follow s1 'token delete -accessor-id' "s/ACCESSOR_ID/$leaver/"
 follow s1 'auth-method list' >/dev/null
 
 echo "= Step 4"
