@@ -26,7 +26,7 @@ internal static class AliasHealth
         var seen = new HashSet<string>(reached, StringComparer.Ordinal);
         for (var at = 0; at < reached.Count && !seen.Contains(""); at++)
         {
-            reached.AddRange(view.GetAliasesOf(reached[at]).Select(static it => it.Check.ServiceID).Where(seen.Add));
+            reached.AddRange(view.ListAliases(reached[at]).Select(static it => it.Check.ServiceID).Where(seen.Add));
         }
 
         // The health of the node is a part of every result.

@@ -112,7 +112,7 @@ public sealed record LocalView
     internal IEnumerable<CheckEntry> NodeAliasChecks => NodeAliasIds.Select(id => Checks[id]);
 
     /// <summary>The alias checks that name a service ID on any node, or no service for the empty ID.</summary>
-    internal IEnumerable<CheckEntry> GetAliasesOf(string serviceId) =>
+    internal IEnumerable<CheckEntry> ListAliases(string serviceId) =>
         AliasesByTarget.Find(serviceId).Select(id => Checks[id]);
 
     /// <summary>The services that are not deleted and have any spelling of the ID.</summary>

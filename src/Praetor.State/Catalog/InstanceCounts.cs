@@ -23,8 +23,7 @@ internal readonly record struct InstanceCounts
     private int MeshGateways { get; init; }
     private int TerminatingGateways { get; init; }
 
-    /// <summary>Counts one instance.</summary>
-    public static InstanceCounts Of(NodeService service) =>
+    public static InstanceCounts Count(NodeService service) =>
         new()
         {
             All = 1,

@@ -8,7 +8,7 @@ namespace Praetor.State;
 public sealed partial class StateView
 {
     private static readonly BranchTotals<ServiceRecord, InstanceCounts> CountsOfInstances = new(
-        static record => InstanceCounts.Of(record.Service),
+        static record => InstanceCounts.Count(record.Service),
         InstanceCounts.Add
     );
 

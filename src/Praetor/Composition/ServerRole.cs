@@ -62,8 +62,7 @@ internal sealed class ServerRole : IAgentRole
     private readonly GatewayFederation? _federation;
     private readonly ServerPort _port;
     private readonly ServerPresence _presence;
-    private readonly GoDuration _absenceMax;
-    private readonly bool _isReadReplica;
+    private readonly NodeConfig _node;
     private readonly ConsulConversion _conversion;
     private readonly RestartReadiness _readiness;
 
@@ -96,7 +95,7 @@ internal sealed class ServerRole : IAgentRole
         _id = new ServerId(nodeId);
         Search = search;
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
-        _absenceMax = config.Node.ServerRejoinAgeMax;
+        _node = config.Node;
         _outgoing = new OutgoingCalls(config, tls, GetLockedKeys, loggers, meters);
         var raft = BuildRaftOptions(config, _id) with { WaitsForLeader = !search.IsFinished };
         _conversion = new(disk, raft, TimeProvider.System, new Random(), loggers.CreateLogger<ConsulConversion>());
@@ -121,7 +120,6 @@ internal sealed class ServerRole : IAgentRole
             tls.TrustClientRoots(_server.MeshRoots);
         }
 
-        _isReadReplica = config.Node.ReadReplica;
         _readiness = new(_server.Link, raft, () => _server.Raft, config.Node.Datacenter, TimeProvider.System);
         Link = config.Performance is { UsesStreams: true, ServesStreams: true }
             ? StreamedHealth.ForServer(_readiness)
@@ -183,7 +181,7 @@ internal sealed class ServerRole : IAgentRole
 
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
-        if ((_server.ValidateSettings ?? _presence.ValidateAbsence(_absenceMax)) is { } rejection)
+        if ((_server.ValidateSettings ?? _presence.ValidateAbsence(_node.ServerRejoinAgeMax)) is { } rejection)
         {
             throw new StartException(rejection);
         }
@@ -209,7 +207,7 @@ internal sealed class ServerRole : IAgentRole
         }
 
         _conversion.CreateGuard();
-        _readiness.Start(_isReadReplica);
+        _readiness.Start(_node.ReadReplica);
     }
 
     public void Run(Background background, CancellationToken stopping)
