@@ -748,6 +748,69 @@ public partial class AclClient
             new ApiRequest(HttpMethod.Get, "acl/replication",
                 OptionRules.AclGetReplication.Check(options)),
             cancellationToken);
+
+    /// <summary>
+    /// Creates a global token with one of the team's roles, or with the identity of one of its services. If the
+    /// instance of a service has a token already, the response is that token, unless <c>Rotate</c> is set. <c>PUT
+    /// /v1/praetor/team-tokens/{team}</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>team:write</c> on the team, and the permissions of the new token. <c>acl:write</c> is also
+    /// enough.
+    /// </remarks>
+    /// <param name="team">The name of the team.</param>
+    /// <param name="grant">The request body. Fields that are null are not sent.</param>
+    /// <returns>The token with its secret.</returns>
+    public virtual Task<TeamToken> CreateTeamTokenAsync(
+        string team,
+        TeamGrant grant,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.QueryAsync<TeamToken>(
+            new ApiRequest(HttpMethod.Put, "praetor/team-tokens/",
+                OptionRules.AclCreateTeamToken.Check(options))
+                .For(team)
+                .WithJson(grant),
+            cancellationToken)
+            .ValueAsync();
+
+    /// <summary>
+    /// Returns the tokens whose only permission is the team's reader role, its member role, or the identity of one of
+    /// its services. The oldest token comes first. <c>GET /v1/praetor/team-tokens/{team}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>team:write</c> on the team, or <c>acl:write</c>.</remarks>
+    /// <param name="team">The name of the team.</param>
+    /// <returns>The tokens without their secrets.</returns>
+    public virtual Task<QueryResult<IReadOnlyList<TeamToken>>> ListTeamTokensAsync(
+        string team,
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.ListAsync<TeamToken>(
+            new ApiRequest(HttpMethod.Get, "praetor/team-tokens/",
+                OptionRules.AclListTeamTokens.Check(options))
+                .For(team),
+            cancellationToken);
+
+    /// <summary>
+    /// Deletes a token that is in the team's list. <c>DELETE /v1/praetor/team-tokens/{team}/{accessor}</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>team:write</c> on the team, or <c>acl:write</c>.</remarks>
+    /// <param name="team">The name of the team.</param>
+    /// <param name="accessorId">The accessor ID of the token.</param>
+    public virtual Task<WriteResult> DeleteTeamTokenAsync(
+        string team,
+        string accessorId,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        Transport.WriteAsync(
+            new ApiRequest(HttpMethod.Delete, "praetor/team-tokens/",
+                OptionRules.AclDeleteTeamToken.Check(options))
+                .For(team)
+                .For(accessorId),
+            cancellationToken);
 }
 
 /// <summary>The services, checks and state of one agent. These calls do not fail over.</summary>
@@ -2732,7 +2795,10 @@ public partial class SessionClient
     /// Creates a session that can lock keys. To create a session in another datacenter, send the request to a server.
     /// <c>PUT /v1/session/create</c>.
     /// </summary>
-    /// <remarks>ACL permission: <c>session:write</c> on the session's node.</remarks>
+    /// <remarks>
+    /// ACL permission: <c>session:write</c> on the session's node. With only <c>team:read</c>, the session belongs to
+    /// the teams of the token.
+    /// </remarks>
     /// <param name="definition">The request body. Fields that are null are not sent.</param>
     /// <returns>The ID of the new session.</returns>
     public virtual Task<CreateResult> CreateAsync(
@@ -2748,7 +2814,10 @@ public partial class SessionClient
             .ValueAsync();
 
     /// <summary>Returns the session with the given ID. <c>GET /v1/session/info/{id}</c>.</summary>
-    /// <remarks>ACL permission: <c>session:read</c> on the session's node.</remarks>
+    /// <remarks>
+    /// ACL permission: <c>session:read</c> on the session's node, or <c>team:read</c> on the teams that own the
+    /// session.
+    /// </remarks>
     /// <param name="id">The ID of the session.</param>
     /// <returns>
     /// A list with one session. The list is empty if the session does not exist or the token may not read it. Null if
@@ -2767,7 +2836,10 @@ public partial class SessionClient
             .SelectAsync(static it => it.FirstOrDefault());
 
     /// <summary>Returns all sessions in the datacenter. <c>GET /v1/session/list</c>.</summary>
-    /// <remarks>ACL permission: <c>session:read</c>. The response omits what the token may not read.</remarks>
+    /// <remarks>
+    /// ACL permission: <c>session:read</c>, or <c>team:read</c> for the sessions of a team. The response omits what the
+    /// token may not read.
+    /// </remarks>
     /// <returns>The sessions.</returns>
     public virtual Task<QueryResult<IReadOnlyList<SessionEntry>>> ListAsync(
         QueryOptions? options = null,
@@ -2779,7 +2851,10 @@ public partial class SessionClient
             cancellationToken);
 
     /// <summary>Returns the sessions that belong to one node. <c>GET /v1/session/node/{node}</c>.</summary>
-    /// <remarks>ACL permission: <c>session:read</c>. The response omits what the token may not read.</remarks>
+    /// <remarks>
+    /// ACL permission: <c>session:read</c>, or <c>team:read</c> for the sessions of a team. The response omits what the
+    /// token may not read.
+    /// </remarks>
     /// <param name="node">The name of the node.</param>
     /// <returns>The sessions.</returns>
     public virtual Task<QueryResult<IReadOnlyList<SessionEntry>>> ListForNodeAsync(
@@ -2797,7 +2872,10 @@ public partial class SessionClient
     /// Invalidates the session. The session's <c>Behavior</c> determines whether its locked keys are released or
     /// deleted. <c>PUT /v1/session/destroy/{id}</c>.
     /// </summary>
-    /// <remarks>ACL permission: <c>session:write</c> on the session's node.</remarks>
+    /// <remarks>
+    /// ACL permission: <c>session:write</c> on the session's node, or <c>team:read</c> on the teams that own the
+    /// session.
+    /// </remarks>
     /// <param name="id">The ID of the session.</param>
     public virtual Task<WriteResult> DestroyAsync(
         string id,

@@ -1040,6 +1040,17 @@ public sealed partial class BackupSettings
 
     /// <summary>The public half of the recovery key. It is empty if the cluster has no usable recovery key.</summary>
     public string RecoveryPublicKey { get => field ?? ""; set; }
+
+    /// <summary>Whether the leader encrypts its backups for the recovery key.</summary>
+    public bool Encrypted { get; set; }
+
+    /// <summary>Whether the cluster has a recovery key and cluster version 2, which the encryption needs.</summary>
+    public bool CanEncrypt { get; set; }
+
+    /// <summary>
+    /// The remote location at which an operator has accepted unencrypted backups, or an empty string.
+    /// </summary>
+    public string UnencryptedLocation { get => field ?? ""; set; }
 }
 
 /// <summary>A config entry of the kind <c>bound-api-gateway</c>.</summary>
@@ -2083,7 +2094,7 @@ public sealed partial class DowngradeObstacle
 {
     /// <summary>
     /// The kind of a config entry, or <c>service</c>, <c>check</c>, <c>query</c>, <c>token</c>, <c>role</c>,
-    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c>, <c>key</c> or <c>setting</c>.
+    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c>, <c>key</c>, <c>session</c> or <c>setting</c>.
     /// </summary>
     public string Kind { get => field ?? ""; set; }
 
@@ -3102,9 +3113,20 @@ public sealed partial class JournalEvent
     public string AccessorId { get => field ?? ""; set; }
 
     /// <summary>
-    /// The current description of the token in <c>AccessorID</c>. Reading this field needs <c>acl:read</c>.
+    /// The description that the token in <c>AccessorID</c> had at that time. Reading this field needs <c>acl:read</c>.
     /// </summary>
     public string Author { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The auth method, if the author got its token from a login. Reading this field needs <c>acl:read</c>.
+    /// </summary>
+    public string AuthMethod { get => field ?? ""; set; }
+
+    /// <summary>
+    /// The identity that the auth method has verified, such as the claim <c>sub</c> of a JWT. Reading this field needs
+    /// <c>acl:read</c>.
+    /// </summary>
+    public string Subject { get => field ?? ""; set; }
 
     /// <summary>Whether the journal has kept the values from before and after the change.</summary>
     public bool HasValues { get; set; }
@@ -3163,6 +3185,9 @@ public sealed partial class JournalValue
 
     /// <summary>The flags of a KV entry.</summary>
     public ulong Flags { get; set; }
+
+    /// <summary>Whether the KV entry was locked or had an expiry.</summary>
+    public bool Temporary { get; set; }
 }
 
 /// <summary>The settings of the proxy's cache of verified tokens. See <c>JwtProviderEntry.CacheConfig</c>.</summary>
@@ -5516,6 +5541,12 @@ public sealed partial class SessionDefinition : ApiObject
 
     /// <summary>The service checks that invalidate the session when they become critical.</summary>
     public IReadOnlyList<ServiceCheck>? ServiceChecks { get; set; }
+
+    /// <summary>
+    /// The teams that own the session, if only a <c>team</c> rule permitted its creation. The servers set this field.
+    /// Consul lacks it.
+    /// </summary>
+    public IReadOnlyList<string>? Teams { get; set; }
 }
 
 /// <summary>
@@ -5564,6 +5595,12 @@ public sealed partial class SessionEntry
 
     /// <summary>The old name of <c>NodeChecks</c>. An empty list also clears <c>NodeChecks</c>.</summary>
     public IReadOnlyList<string> Checks { get => field ?? []; set; }
+
+    /// <summary>
+    /// The teams that own the session, if only a <c>team</c> rule permitted its creation. The servers set this field.
+    /// Consul lacks it.
+    /// </summary>
+    public IReadOnlyList<string> Teams { get => field ?? []; set; }
 
     /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; set; }
@@ -5657,6 +5694,73 @@ public sealed partial class TcpRouteEntry() : ConfigEntry("tcp-route")
 
     /// <summary>A hash of the config entry's content. The servers set this field.</summary>
     public ulong? Hash { get; set; }
+}
+
+/// <summary>The input of the operation "Issue a token of a team".</summary>
+public sealed partial class TeamGrant : ApiObject
+{
+    /// <summary>The team's role that the token gets, which is <c>reader</c> or <c>member</c>.</summary>
+    public string? Role { get; set; }
+
+    /// <summary>
+    /// With <c>Role</c>: the person or program that uses the token. The name appears in the description.
+    /// </summary>
+    public string Name { get => field ?? ""; set; }
+
+    /// <summary>The name of the team's service whose service identity the token gets.</summary>
+    public string? Service { get; set; }
+
+    /// <summary>With <c>Service</c>: the ID of the instance. The default is the service's name.</summary>
+    [JsonPropertyName("ServiceID")]
+    public string ServiceId { get => field ?? ""; set; }
+
+    /// <summary>With <c>Service</c>: the name of the instance's node. The token also works on other nodes.</summary>
+    public string Node { get => field ?? ""; set; }
+
+    /// <summary>With <c>Service</c>: whether to create a second token for an instance that has one.</summary>
+    public bool? Rotate { get; set; }
+
+    /// <summary>
+    /// The lifetime of the token, for example <c>1h</c>. Without this field, the token does not expire.
+    /// </summary>
+    [JsonPropertyName("ExpirationTTL")]
+    public TimeSpan? ExpirationTtl { get; set; }
+}
+
+/// <summary>The token with its secret. See <c>PUT /v1/praetor/team-tokens/{team}</c>.</summary>
+public sealed partial class TeamToken
+{
+    /// <summary>
+    /// The UUID that identifies the token in the API and in logs. The accessor ID grants no permissions.
+    /// </summary>
+    [JsonPropertyName("AccessorID")]
+    public string AccessorId { get => field ?? ""; set; }
+
+    /// <summary>The secret that a client sends to use the token. A list never has this field.</summary>
+    [JsonPropertyName("SecretID")]
+    public string SecretId { get => field ?? ""; set; }
+
+    /// <summary>What the token is for. If a team has issued the token, the description also names the issuer.</summary>
+    public string Description { get => field ?? ""; set; }
+
+    /// <summary>The token's role in the team, which is <c>reader</c> or <c>member</c>.</summary>
+    public string Role { get => field ?? ""; set; }
+
+    /// <summary>The service whose identity the token has.</summary>
+    public string Service { get => field ?? ""; set; }
+
+    /// <summary>The time at which the token was created.</summary>
+    public DateTimeOffset? CreateTime { get; set; }
+
+    /// <summary>The time at which the token expires. Without this field, the token does not expire.</summary>
+    public DateTimeOffset? ExpirationTime { get; set; }
+
+    /// <summary>Whether the request has created nothing, because the instance had this token already.</summary>
+    public bool Existed { get; set; }
+
+    /// <summary>The accessor ID of the instance's older token, while the instance has two.</summary>
+    [JsonPropertyName("OlderAccessorID")]
+    public string OlderAccessorId { get => field ?? ""; set; }
 }
 
 /// <summary>A config entry of the kind <c>terminating-gateway</c>.</summary>

@@ -365,6 +365,12 @@ internal sealed partial class OptionRules
         new("StatusClient.GetLeaderAsync", null, ["dc"]);
     public static readonly OptionRules StatusListPeers =
         new("StatusClient.ListPeersAsync", null, ["dc"]);
+    public static readonly OptionRules AclCreateTeamToken =
+        new("AclClient.CreateTeamTokenAsync", null, ["dc"]);
+    public static readonly OptionRules AclListTeamTokens =
+        new("AclClient.ListTeamTokensAsync", null, ["dc", "stale", "consistent"]);
+    public static readonly OptionRules AclDeleteTeamToken =
+        new("AclClient.DeleteTeamTokenAsync", null, ["dc"]);
     public static readonly OptionRules Transact =
         new("PraetorClient.TransactAsync", null, ["dc", "stale", "consistent"]);
 }
