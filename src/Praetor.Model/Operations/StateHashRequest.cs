@@ -18,6 +18,12 @@ public sealed partial record StateHashRequest : WriteRequest, IServerRequest
 [WireRecord]
 public sealed partial record TableHashes
 {
+    /// <summary>Raise this number whenever the same state gets other hashes.</summary>
+    public const int CurrentMethod = 1;
+
+    /// <summary>Only hashes with the same method can be compared. Praetor 1.0.0 has the method 0.</summary>
+    public int Method { get; init; }
+
     /// <summary>The hash of all hashes in <see cref="Tables"/>.</summary>
     public string Hash { get; init; } = "";
 

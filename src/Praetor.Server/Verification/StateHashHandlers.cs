@@ -120,15 +120,23 @@ internal sealed class StateHashHandlers(
             Node = known?.Name ?? RaftServerEntry.UnknownNode,
             Address = server.Address,
         };
-        return result.TryGet(out var hash, out var error)
-            ? state with
-            {
-                Hash = hash.Hash,
-                Tables = hash.Tables,
-            }
-            : state with
-            {
-                Error = error.Text,
-            };
+        if ((result.Error ?? RequireSameMethod(result.Value)) is { } error)
+        {
+            return state with { Error = error.Text };
+        }
+
+        return state with
+        {
+            Hash = result.Value.Hash,
+            Tables = result.Value.Tables,
+        };
     }
+
+    /// <summary>Another method gives other hashes for the same state, which must not look like a damaged server.</summary>
+    internal static RpcError? RequireSameMethod(TableHashes hashes) =>
+        hashes.Method == TableHashes.CurrentMethod
+            ? null
+            : RpcError.Invalid(
+                "this server has another version of Praetor than the leader, and hashes its state differently. Compare the states after all servers are upgraded"
+            );
 }

@@ -33,7 +33,15 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         )
     );
 
-    public override IEnumerable<ReadOnlyMemory<byte>> Encode(StoreView view, ArrayBufferWriter<byte> output)
+    public override IEnumerable<ReadOnlyMemory<byte>> Encode(StoreView view, ArrayBufferWriter<byte> output) =>
+        EncodeNodes(view, output, static node => node);
+
+    /// <summary>Encodes each node in the form that the function returns, followed by its services and checks.</summary>
+    public IEnumerable<ReadOnlyMemory<byte>> EncodeNodes(
+        StoreView view,
+        ArrayBufferWriter<byte> output,
+        Func<Node, Node> change
+    )
     {
         // Consul writes imported nodes before local nodes.
         foreach (var isPeered in (bool[])[true, false])
@@ -43,7 +51,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
             {
                 if (nodes.Current.PeerName.Length > 0 == isPeered)
                 {
-                    foreach (var record in EncodeNode(view, nodes.Current, output))
+                    foreach (var record in EncodeNode(view, change(nodes.Current), output))
                     {
                         yield return record;
                     }

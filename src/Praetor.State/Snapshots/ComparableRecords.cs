@@ -28,9 +28,16 @@ internal static class ComparableRecords
             MessageType.Index => DecidingIndexes.Select(key =>
                 EncodeRecord(new IndexEntry { Key = key, Value = IndexTable.Max(view, key) })
             ),
+            // Consul computes the hash of a gateway or a route again when it loads a snapshot.
             MessageType.ConfigEntry => StateView
                 .ToList(Schema.ConfigEntries.Prefix(view, []))
-                .Select(static it => EncodeRecord(new ConfigEntryRequest(it.WithSortedConditions()))),
+                .Select(static it => EncodeRecord(new ConfigEntryRequest(it.WithSortedConditions().WithHash()))),
+            // Consul's snapshots omit the locality of a node.
+            _ when section is CatalogSection catalog => catalog.EncodeNodes(
+                view,
+                new ArrayBufferWriter<byte>(),
+                static it => it with { Locality = null }
+            ),
             _ => section.Encode(view, new ArrayBufferWriter<byte>()),
         };
 

@@ -30,6 +30,7 @@ public sealed partial class StateView
         {
             Hash = ComputeHash(tables.Values.Select(static it => new ReadOnlyMemory<byte>(Convert.FromHexString(it)))),
             Tables = tables,
+            Method = TableHashes.CurrentMethod,
         };
     }
 

@@ -18,7 +18,6 @@ using Praetor.Foundation.Ids;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
-using Praetor.Foundation.Text;
 using Praetor.Gossip.Serf;
 using Praetor.Grpc.Calling;
 using Praetor.Grpc.Services;

@@ -2,6 +2,7 @@ using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.Server.Verification;
 using Xunit;
 
 namespace Praetor.Server.Tests.Verification;
@@ -11,6 +12,13 @@ namespace Praetor.Server.Tests.Verification;
 /// </summary>
 public sealed class StateHashTests
 {
+    [Fact]
+    public void Hashes_of_Praetor_1_0_are_not_compared()
+    {
+        Assert.Contains("another version", StateHashHandlers.RequireSameMethod(new())?.Text, StringComparison.Ordinal);
+        Assert.Null(StateHashHandlers.RequireSameMethod(new() { Method = TableHashes.CurrentMethod }));
+    }
+
     [Fact]
     public async Task Servers_of_a_cluster_have_the_same_hash_at_the_same_index()
     {

@@ -51,6 +51,23 @@ public sealed class SnapshotTests
         }
     }
 
+    /// <summary>Bug: the hashes differed between a server that had loaded a snapshot of Consul and one that had not.</summary>
+    [Fact]
+    public void Table_hashes_ignore_the_hash_of_a_config_entry_and_the_locality_of_a_node()
+    {
+        var node = new RegisterRequest { Node = "located", Address = "10.0.0.1" };
+
+        Assert.Equal("", DifferingTables(MessageType.ConfigEntry, Gateway(hash: 1), Gateway(hash: 2)));
+        Assert.Equal(
+            "",
+            DifferingTables(MessageType.Register, node, node with { Locality = new() { Region = "east" } })
+        );
+        Assert.Equal("Register", DifferingTables(MessageType.Register, node, node with { Address = "10.0.0.2" }));
+
+        static ConfigEntryRequest Gateway(ulong hash) =>
+            new(ConfigEntry.Create(ConfigEntryKinds.ApiGateway, new ApiGateway { Name = "edge", Hash = hash }));
+    }
+
     [Theory]
     [InlineData("mesh-topology", "")]
     [InlineData("acl-token-bootstrap", "Index")]
