@@ -3,7 +3,7 @@ using Praetor.Registrator.Containers;
 namespace Praetor.Registrator.Services;
 
 /// <summary>
-/// Computes the desired services of the running containers. docs/howto/register-containers.md has the rules.
+/// Computes the desired services of the running containers. docs/reference/registrator.md has the rules.
 /// </summary>
 internal sealed class WantedServices
 {
