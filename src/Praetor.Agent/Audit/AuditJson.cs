@@ -6,7 +6,7 @@ using Praetor.Model.Journal;
 namespace Praetor.Agent.Audit;
 
 /// <summary>
-/// The lines of the audit log, in the form that Consul Enterprise documents; see docs/howto/keep-an-audit-log.md.
+/// The lines of the audit log, in the form that Consul Enterprise documents; see docs/reference/audit-log.md.
 /// </summary>
 internal static class AuditJson
 {

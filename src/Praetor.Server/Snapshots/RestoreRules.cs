@@ -40,7 +40,7 @@ internal enum RestoreRule
 /// </summary>
 /// <remarks>
 /// <c>init -restore</c> applies the same rules to a new cluster, which has nothing to keep, and then pauses the
-/// backups. <c>RestoreRulesTests</c> compares the table with the sources and with docs/howto/take-backups.md.
+/// backups. <c>RestoreRulesTests</c> compares the table with the sources and with docs/reference/backups.md.
 /// </remarks>
 internal static class RestoreRules
 {

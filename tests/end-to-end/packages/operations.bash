@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The operations of docs/howto/runbook.md, on hosts with real systemd. runbook.sh and the production trial share them.
-# `follow` runs the page's own commands, so the page and the tests cannot differ.
+# `follow` runs the commands of that page and of the guides that it links to, so the pages and the tests cannot differ.
 source "$(dirname "${BASH_SOURCE[0]}")/systemd.bash"
 guide docs/howto/runbook.md
 servers="s1 s2 s3"
@@ -43,19 +43,19 @@ join_server() {
 add_client() {
   install_package "$1"
   invite "$1"
-  follow "$1" 'JOIN_TOKEN" | praetor join -'$'\r'
+  follow_in start-a-secure-cluster "$1" 'TOKEN" | praetor join -' 's/TOKEN/JOIN_TOKEN/'
   eventually "$1 is in the catalog" output "^$1 " admin praetor catalog nodes
 }
 
-invite() { at "$1" export "JOIN_TOKEN=$(follow s1 'machine invite -count 1' | grep -o 'praetor1+.*')"; }
+invite() { at "$1" export "JOIN_TOKEN=$(follow_in start-a-secure-cluster s1 'machine invite' 's/-ttl 10m/-count 1/' | grep -o 'praetor1+.*')"; }
 
 # The command `machine revoke` rejects a node that is alive.
 await_departure() { eventually "$1 is no longer alive" count 0 "^$1 .* alive" at s1 praetor members; }
 
 remove_client() {
-  follow "$1" 'disable --now'
+  follow_in remove-a-node "$1" 'disable --now'
   await_departure "$(node_name "$1")"
-  follow s1 'machine revoke c3' "s/c3/$(node_name "$1")/"
+  follow_in remove-a-node s1 'machine revoke c2' "s/c2/$(node_name "$1")/"
   wipe "$1"
 }
 
@@ -64,9 +64,9 @@ rename_client() {
   local old
   old=$(node_name "$1")
   invite "$1"
-  follow "$1" '-node app-2' "s/app-2/$2/"
+  follow_in repair-a-node "$1" '-node app-2' "s/app-2/$2/"
   await_departure "$old"
-  follow s1 'machine revoke c2' "s/c2/$old/"
+  follow_in remove-a-node s1 'machine revoke c2' "s/c2/$old/"
 }
 
 # Lets a client agent miss a rotation of the gossip key.
@@ -74,7 +74,7 @@ repair_client() {
   at "$1" systemctl stop consul
   rotate_gossip_key
   invite "$1"
-  follow "$1" 'join -repair -'$'\r'
+  follow_in repair-a-node "$1" 'join -repair -'$'\r'
 }
 
 replace_server() {
@@ -94,31 +94,32 @@ upgrade_servers() {
   build_next_package
   leader=$(find_leader)
   for host in ${servers/$leader/} $leader; do
-    follow "$host" 'apt-get install'
+    follow_in upgrade-a-cluster "$host" 'apt-get install'
     await_voters
   done
 }
 
 upgrade_client() {
-  follow "$1" 'apt-get install'
-  follow "$1" upgrade-proxies
+  follow_in upgrade-a-cluster "$1" 'apt-get install'
+  follow_in upgrade-a-cluster "$1" upgrade-proxies
 }
 
-rotate_gossip_key() { follow s1 'keyring -rotate'; }
+rotate_gossip_key() { follow_in encrypt-gossip s1 'keyring -rotate'; }
 rotate_ca() { follow s1 'ca rotate'; }
 
 rotate_api_token() {
   admin export "OLD_ACCESSOR=$(as_service c2 api praetor acl token read -self | field AccessorID)"
-  at c2 export "NEW_TOKEN=$(follow s1 'token clone' | field SecretID)"
-  follow c2 'NEW_TOKEN praetor'
-  follow s1 'token delete'
+  at c2 export "NEW_TOKEN=$(follow_in replace-tokens s1 'token clone' | field SecretID)"
+  follow_in replace-tokens c2 'NEW_TOKEN praetor'
+  follow_in replace-tokens s1 'token delete'
 }
 
 add_api_gateway() {
   openssl req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=shop.example.com -out "$work/files/shop.pem" \
     -addext subjectAltName=DNS:shop.example.com,IP:10.0.0.23 -keyout "$work/files/shop-key.pem" 2>/dev/null
-  at c3 export "EDGE_TOKEN=$(follow s1 'gateway token api' | tail -n 1)"
-  follow c3 'gateway add api'
+  at s1 praetor intention create edge api
+  at c3 export "EDGE_TOKEN=$(at s1 praetor gateway token api edge -port 8443 -service api -node c3 | tail -n 1)"
+  at c3 eval "CONSUL_HTTP_TOKEN=\$EDGE_TOKEN praetor gateway add api edge -port 8443 -cert shop.pem -key shop-key.pem -service api"
 }
 
 # add_service HOST SERVICE [FLAG...]
@@ -153,7 +154,7 @@ find_backup_after() { backup=$(admin praetor kv get consul-snapshot/last-backup 
 
 restore_backup() {
   admin export "BACKUP=$backup"
-  follow s1 'snapshot restore'
+  follow_in restore-a-backup s1 'snapshot restore "'
 }
 
 recover_servers() {
@@ -161,9 +162,9 @@ recover_servers() {
   wipe $servers
   install_package s1
   at s1 export "BACKUP=$backup" "RECOVERY_KEY=$recovery_key"
-  follow s1 'init -restore' | tee "$work/init"
+  follow_in restore-a-backup s1 'init -restore' | tee "$work/init"
   join_other_servers
-  follow s1 'backups -resume'
+  follow_in restore-a-backup s1 'backups -resume'
 }
 
 build_next_package() {

@@ -46,26 +46,32 @@ verify "maintenance and a new name"
 add_api_gateway
 eventually "the API gateway serves api" calls_gateway
 launch db database python3 -m http.server 5432 --directory "$(mktemp -d)"
-follow s1 'gateway token terminating' >"$work/tokens"
+{
+  at s1 praetor intention create web db
+  at s1 praetor services token db -node c3
+  at s1 praetor gateway token terminating egress -port 8444 -service db -node c3
+} >"$work/tokens"
 at c3 export "DB_TOKEN=$(sed -n 2p "$work/tokens")" "EGRESS_TOKEN=$(sed -n 3p "$work/tokens")"
-follow c3 'gateway add terminating'
-without_failed_calls follow c1 'services update web'
+at c3 eval "CONSUL_HTTP_TOKEN=\$DB_TOKEN praetor services add db -address 10.0.0.50 -port 5432 -check tcp://10.0.0.50:5432"
+at c3 eval "CONSUL_HTTP_TOKEN=\$EGRESS_TOKEN praetor gateway add terminating egress -port 8444 -service db"
+without_failed_calls at c1 praetor services update web -upstream db:5432 -token-file /etc/consul-proxy/web.token
 eventually "web reaches the database" calls_database
 verify "gateways"
 
 sidecar_pids >"$work/old-sidecars"
 upgrade_servers
 upgrade_client c3
-follow "c1 c2" 'apt-get install'
+follow_in upgrade-a-cluster "c1 c2" 'apt-get install'
 verify "upgraded agents"
-without_failed_calls follow "c1 c2" upgrade-proxies
+without_failed_calls follow_in upgrade-a-cluster "c1 c2" upgrade-proxies
 [ -z "$(paste "$work/old-sidecars" <(sidecar_pids) | awk '$1 == $2')" ]
 
-team=$(follow s1 team-shop | field SecretID)
+follow_in give-teams-their-own-services s1 'team create'
+team=$(follow_in give-teams-their-own-services s1 'role-name team-shop-admin' | field SecretID)
 admin praetor kv put -token "$team" shop/key kept
 fails admin praetor kv put -token "$team" other/key denied
 admin praetor status -token "$team"
-management_token=$(follow "$(find_leader)" acl-bootstrap-reset | field SecretID)
+management_token=$(follow_in replace-tokens "$(find_leader)" acl-bootstrap-reset | field SecretID)
 for host in $servers; do at "$host" export "CONSUL_HTTP_TOKEN=$management_token"; done
 rotate_api_token
 verify "new tokens"
@@ -101,4 +107,7 @@ verify "recovery"
 
 for host in $servers c1 c2; do at "$host" systemctl restart consul 'consul-sidecar@*'; done
 verify "a restart of everything"
-followed
+for name in runbook repair-a-node replace-tokens; do
+  guide "docs/howto/$name.md"
+  followed
+done

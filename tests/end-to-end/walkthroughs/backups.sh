@@ -36,6 +36,7 @@ for host in s1 s2 s3; do
 done
 follow s2 'settings backups -' 's/1h/5s/; s/retain 30/retain 3/; s|-aws-s3-region|-aws-s3-endpoint http://10.0.0.30:8333 -aws-s3-force-path-style &|'
 not_run 'settings backups /var' # packages-to-mesh.sh runs this command.
+not_run 'backup-encryption on'  # This cluster has no recovery key.
 eventually "three backups are kept" count 3 '^s3://backups/dc1/consul-' list
 follow s2 'kv get consul-snapshot'
 eventually "they are encrypted" output '[Ee]ncryption: AES256' s3 "/dc1/$(list | awk 'END { sub(".*/", "", $1); print $1 }')" -I
@@ -71,8 +72,8 @@ for host in s1 s2 s3; do at "$host" systemctl stop consul; done
 for host in s1 s2 s3; do at "$host" sh -c 'rm -r /opt/consul/*'; done
 for host in s1 s2 s3; do at "$host" systemctl start consul; done
 eventually "three empty servers vote" voters s1
-newest=$(follow s3 'snapshot list' "s|-aws-s3-region|$reach &|" | awk 'END { print $1 }')
-follow s3 'snapshot restore' "s|-aws-s3-region|$reach &|; s|\$backup|$newest|"
+newest=$(follow_in restore-a-backup s3 'snapshot list' "s|-aws-s3-region|$reach &|" | awk 'END { print $1 }')
+follow_in restore-a-backup s3 'restore -force' "s|-force|& $reach -aws-s3-region eu-west-1|; s|\$BACKUP|$newest|"
 eventually "the key is restored" output '^kept$' at s1 consul kv get KEY
 count 40 large/ at s1 consul kv get -keys large/ >/dev/null
 followed

@@ -82,6 +82,12 @@ follow() {
   done
 }
 
+# follow_in GUIDE HOSTS PHRASE [SED]: follows a block of another guide in docs/howto, to which the page links.
+follow_in() {
+  local page=docs/howto/$1.md
+  follow "${@:2}"
+}
+
 # not_run PHRASE: excuses a block. The page or the caller says why.
 not_run() { block "$1" >/dev/null; }
 

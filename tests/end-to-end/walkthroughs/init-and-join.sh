@@ -66,7 +66,7 @@ at s1 bash -c 'kill -9 $(cat /run/consul.pid)'
 eventually "another server leads" admin s2 kv put a b
 at s2 export "$management"
 late=$(follow s2 'machine invite')
-follow s2 'revoke -' "s/\$TOKEN/$for_clients/"
+follow_in remove-a-node s2 'revoke -' "s/\$TOKEN/$for_clients/"
 rejected 'was revoked' "$for_clients" 10.0.0.12
 join c2 "$late"
 eventually "a client has joined without the first server" output '^b$' admin c2 kv get a
@@ -87,10 +87,10 @@ eventually "the server is back with a renewed certificate" admin s2 kv put a c
 
 at c2 bash -c 'kill -9 $(cat /run/consul.pid)'
 eventually "gossip has noticed the loss" count 0 '^c2 .* alive' admin s2 members
-follow s2 'revoke c2'
+follow_in remove-a-node s2 'revoke c2'
 eventually "the revoked machine is no member" count 0 '^c2 ' admin s2 members
 output 'certificate from any server.*ACL not found' fails at c2 timeout 20 praetor agent -config-dir /etc/consul.d
 output 'revoked after the join token' fails at c2 praetor join -repair "$late"
-follow c2 'join -repair -' "s/\$TOKEN/$(admin s2 machine invite)/"
+follow_in repair-a-node c2 'join -repair -'$'\r' "s/\$JOIN_TOKEN/$(admin s2 machine invite)/"
 eventually "its name is given again" output '^c2 ' admin c2 catalog nodes
 followed

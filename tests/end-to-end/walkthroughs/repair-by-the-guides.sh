@@ -39,8 +39,7 @@ for host in s1 s2; do at "$host" systemctl stop consul; done
 for host in s1 s2 s3; do at "$host" rm -r /opt/consul/{raft,serf,node-id}; done
 for host in s1 s2 s3; do at "$host" systemctl start consul; done
 eventually "three empty servers vote" voters 3
-follow s2 'restore -force backup.snap'
+follow_in restore-a-backup s2 'restore -force' 's/.BACKUP/backup.snap/'
 eventually "the key is restored" kept s3
-not_run 'init -restore'  # The regression test init-restore-rebuilds-a-cluster runs this command.
 not_run accept-data-loss # It takes a damaged log, as the tests of Praetor.Consensus make one.
 followed

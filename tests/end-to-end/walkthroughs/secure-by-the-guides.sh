@@ -68,7 +68,6 @@ eventually "DNS finds the service" output '^10.0.0.21$' at c1 dig +short @127.0.
 eventually "a write without a token is rejected" output 'Permission denied' fails at c1 consul kv put web/port 1
 follow c1 '-resource key:web/port'
 follow s1 '-resource service:db' "s/3f1c/$(jq -r .AccessorID "$work/files/management.json")/"
-not_run acl-bootstrap-reset # The reader fills in the index and the leader; secure-with-acls.sh does so.
 followed
 
 guide deploy/README.md
@@ -97,8 +96,9 @@ followed
 
 guide docs/howto/upgrade-a-cluster.md
 follow s1 'snapshot save before.snap'
+for phrase in 'apt-get install' upgrade-proxies; do not_run "$phrase"; done # packages/runbook.sh runs these commands.
 for host in $all; do
-  follow "$host" 'install -m 0755' '/autopilot/d' # The page says to repeat that command, as the next line does.
+  follow "$host" 'install -m 0755'
   eventually "the cluster is healthy after the upgrade of $host" healthy
 done
 followed

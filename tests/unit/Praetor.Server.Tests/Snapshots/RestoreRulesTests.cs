@@ -8,10 +8,10 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Snapshots;
 
-/// <summary>A new setting or record needs a row in <see cref="RestoreRules"/> and in the guide.</summary>
+/// <summary>A new setting or record needs a row in <see cref="RestoreRules"/> and in docs/reference/backups.md.</summary>
 public sealed partial class RestoreRulesTests
 {
-    private static readonly string Guide = File.ReadAllText(ReferencePage.GetPath("../howto/take-backups.md"))
+    private static readonly string Guide = File.ReadAllText(ReferencePage.GetPath("backups.md"))
         .Split("\n## ")
         .Single(static it => it.StartsWith("What survives a restore", StringComparison.Ordinal));
 
