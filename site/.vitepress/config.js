@@ -32,7 +32,9 @@ export default defineConfig({
   themeConfig: {
     logo: '/logo.svg',
     nav: [
-      { text: 'Get started', link: '/docs/get-started/install' },
+      { text: 'Try it', link: '/docs/get-started/install' },
+      { text: 'Runbook', link: '/docs/howto/runbook' },
+      { text: 'Troubleshooting', link: '/docs/troubleshooting' },
       { text: 'All pages', link: '/docs/' },
       { text: 'Changelog', link: '/CHANGELOG' },
     ],
