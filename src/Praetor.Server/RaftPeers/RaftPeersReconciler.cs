@@ -32,8 +32,10 @@ internal sealed partial class RaftPeersReconciler(
     // The retry delays after a failed change.
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
+    // The Raft peers of the last round, and those that it has added, which may be removed again before the next round.
+    private readonly List<ServerId> _knownPeers = [];
+
     private IReadOnlyList<GossipServer> _compared = [];
-    private ServerConfiguration _raftPeers = ServerConfiguration.Empty;
     private TimeSpan _next;
     private TimeSpan? _retryAt;
     private int _failures;
@@ -69,12 +71,13 @@ internal sealed partial class RaftPeersReconciler(
         }
 
         var raftPeers = raft.View.Configuration;
-        if (_raftPeers.Servers.Any(it => raftPeers.Find(it.Id) is null) && now + ReturnDelay < _next)
+        if (_knownPeers.Exists(id => raftPeers.Find(id) is null) && now + ReturnDelay < _next)
         {
             _next = now + ReturnDelay;
         }
 
-        _raftPeers = raftPeers;
+        _knownPeers.Clear();
+        _knownPeers.AddRange(raftPeers.Servers.Select(static it => it.Id));
         if (now >= _next)
         {
             (_compared, _next) = ([], now + Interval);
@@ -228,6 +231,10 @@ internal sealed partial class RaftPeersReconciler(
         if (status != ClusterChangeStatus.Done)
         {
             LogNotChanged(logger, id, address, status);
+        }
+        else if (!change.IsRemoval)
+        {
+            _knownPeers.Add(id);
         }
 
         return status == ClusterChangeStatus.Done;
