@@ -36,7 +36,13 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             ServerMethods.All.Where(static it => it.ChangesCatalog).Select(static it => it.Name)
         );
         Assert.Equal(
-            ServerMethods.All.Where(static it => !it.IsRead && it.Name.StartsWith("ACL.", StringComparison.Ordinal)),
+            ServerMethods.All.Where(static it =>
+                !it.IsRead
+                && (
+                    it.Name.StartsWith("ACL.", StringComparison.Ordinal)
+                    || it.Name.StartsWith("Praetor.Team", StringComparison.Ordinal)
+                )
+            ),
             ServerMethods.All.Where(static it => it.MayChangeAcls)
         );
     }

@@ -49,6 +49,7 @@ public sealed class TokenRotationTests
         CliRun.RunAsync(
             ["services", "token", "web", "-node", "c1", .. flags],
             [
+                new("POST /v1/internal/acl/authorize", HttpStatusCode.OK, """[{"Allow": true}]"""),
                 new("GET /v1/agent/self", HttpStatusCode.OK, """{"Config": {"Datacenter": "dc1"}}"""),
                 .. Accessors.Zip(indexes, Respond),
                 new("PUT /v1/acl/token", HttpStatusCode.OK, "{}"),
