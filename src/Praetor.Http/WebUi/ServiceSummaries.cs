@@ -8,6 +8,7 @@ namespace Praetor.Http.WebUi;
 internal static class ServiceSummaries
 {
     /// <summary>The list of all services. A service of which only a proxy is registered is in it too.</summary>
+    /// <param name="dump">It must not repeat an instance.</param>
     public static List<ServiceSummary> Build(ServiceDump dump)
     {
         var all = new Dictionary<(string, string), ServiceSummary>();
@@ -22,7 +23,7 @@ internal static class ServiceSummaries
             if (service.Kind == ServiceKinds.ConnectProxy)
             {
                 Ensure(all, (service.Proxy.DestinationServiceName, service.PeerName))
-                    .AddProxy(service, instance.Checks);
+                    .AddProxy(node, service, instance.Checks);
             }
         }
 
@@ -44,6 +45,8 @@ internal static class ServiceSummaries
     public static List<ServiceSummary> Build(GatewayServiceDump dump, string[] ingressZones)
     {
         var all = new Dictionary<(string, string), ServiceSummary>();
+        // The dump repeats an instance for each listener that offers its service.
+        var added = new HashSet<(string Name, string Node, string Id)>();
         foreach (var instance in dump.Dump ?? [])
         {
             if (instance.GatewayService is not { } link)
@@ -58,7 +61,10 @@ internal static class ServiceSummaries
                 summary.GatewayAddresses.UnionWith(hosts.Select(host => $"{host}:{link.Port}"));
             }
 
-            if (instance is { Node: { } node, Service: { } service })
+            if (
+                instance is { Node: { } node, Service: { } service }
+                && added.Add((summary.Name, node.Name, service.ID))
+            )
             {
                 summary.AddInstance(node, service, instance.Checks);
             }

@@ -10,15 +10,19 @@ internal sealed class ServiceSummary
     // The set stays in memory until the client has read the response. Further tags are omitted.
     private const int TagsMax = 10_000;
 
-    private readonly SortedSet<string> _tags = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _nodes = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _sources = new(StringComparer.Ordinal);
-    private readonly HashSet<(string Node, string Id)> _instances = [];
+    private readonly HashSet<string> _tags = [];
+    private readonly HashSet<string> _sources = [];
 
-    // A check of a node counts once, however many instances the node has.
-    private readonly Dictionary<(string Node, string Id), string> _statuses = [];
+    // The node of each instance, so a name may repeat.
+    private readonly List<string> _nodes = [];
+
+    // The nodes whose own checks are counted. Such a check counts once, however many instances the node has.
+    private readonly HashSet<string> _countedNodes = [];
+    private int _passing;
+    private int _warning;
+    private int _critical;
+
     private string _kind = "";
-
     private bool _isNative;
     private bool _hasProxy;
     private bool _areProxiesTransparent = true;
@@ -38,12 +42,12 @@ internal sealed class ServiceSummary
     /// <summary>The hosts and ports at which an ingress gateway offers this service.</summary>
     public SortedSet<string> GatewayAddresses { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Call it only once for each instance.</summary>
     public void AddInstance(Node node, NodeService service, IReadOnlyList<HealthCheck>? checks)
     {
         _kind = service.Kind;
         Datacenter = node.Datacenter;
         _isNative |= service.Connect.Native;
-        _instances.Add((node.Name, service.ID));
         _nodes.Add(node.Name);
         for (var (at, room) = (0, TagsMax - _tags.Count); at < service.Tags?.Count && at < room; at++)
         {
@@ -55,14 +59,19 @@ internal sealed class ServiceSummary
             _sources.Add(source);
         }
 
-        AddChecks(checks);
+        CountChecks(node, checks);
     }
 
-    public void AddProxy(NodeService proxy, IReadOnlyList<HealthCheck>? checks)
+    /// <summary>Call it only once for each proxy.</summary>
+    public void AddProxy(Node node, NodeService proxy, IReadOnlyList<HealthCheck>? checks)
     {
         _hasProxy = true;
         _areProxiesTransparent &= proxy.Proxy.Mode == "transparent";
-        AddChecks(checks);
+        // A proxy that is its own destination is also an instance.
+        if (proxy.Service != Name)
+        {
+            CountChecks(node, checks);
+        }
     }
 
     public void Write(Utf8JsonWriter json, bool withConnections)
@@ -91,10 +100,10 @@ internal sealed class ServiceSummary
         WriteSet(json, "Tags", _tags);
         WriteSet(json, "Nodes", _nodes);
         WriteSet(json, "ExternalSources", _sources);
-        json.WriteNumber("InstanceCount", _instances.Count);
-        json.WriteNumber("ChecksPassing", CountByStatus(HealthStatus.Passing));
-        json.WriteNumber("ChecksWarning", CountByStatus(HealthStatus.Warning));
-        json.WriteNumber("ChecksCritical", CountByStatus(HealthStatus.Critical));
+        json.WriteNumber("InstanceCount", _nodes.Count);
+        json.WriteNumber("ChecksPassing", _passing);
+        json.WriteNumber("ChecksWarning", _warning);
+        json.WriteNumber("ChecksCritical", _critical);
         WriteGateway(json);
         json.WriteBoolean("TransparentProxy", _hasProxy && _areProxiesTransparent);
         json.WriteBoolean("ConnectNative", _isNative);
@@ -104,15 +113,19 @@ internal sealed class ServiceSummary
         }
     }
 
-    private void AddChecks(IReadOnlyList<HealthCheck>? checks)
+    private void CountChecks(Node node, IReadOnlyList<HealthCheck>? checks)
     {
+        var isNewNode = _countedNodes.Add(node.Name);
         for (var at = 0; at < checks?.Count; at++)
         {
-            _statuses[(checks[at].Node, checks[at].CheckID)] = checks[at].Status;
+            if (checks[at] is { Status: var status } check && (isNewNode || check.ServiceID.Length > 0))
+            {
+                _passing += status == HealthStatus.Passing ? 1 : 0;
+                _warning += status == HealthStatus.Warning ? 1 : 0;
+                _critical += status == HealthStatus.Critical ? 1 : 0;
+            }
         }
     }
-
-    private int CountByStatus(string status) => _statuses.Values.Count(it => it == status);
 
     private void WriteGateway(Utf8JsonWriter json)
     {
@@ -130,12 +143,12 @@ internal sealed class ServiceSummary
         json.WriteEndObject();
     }
 
-    private static void WriteSet(Utf8JsonWriter json, string name, SortedSet<string> texts)
+    private static void WriteSet(Utf8JsonWriter json, string name, IReadOnlyCollection<string> texts)
     {
         json.WritePropertyName(name);
         JsonWrite.List<string>(
             json,
-            texts.Count == 0 ? null : [.. texts],
+            texts.Count == 0 ? null : [.. texts.Order(StringComparer.Ordinal).Distinct(StringComparer.Ordinal)],
             static (it, text) => it.WriteStringValue(text)
         );
     }

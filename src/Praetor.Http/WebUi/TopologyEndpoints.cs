@@ -93,9 +93,12 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
             IReadOnlyDictionary<string, IntentionSummary>? decisions
         )
         {
+            // A proxy is listed twice if it and its destination are both neighbours.
+            var distinct = instances?.DistinctBy(static it => (it.Node?.Name, it.Service?.ID, it.Service?.PeerName));
+
             // The summaries of proxies have no source.
             var registered = ServiceSummaries
-                .Build(new ServiceDump { Nodes = instances })
+                .Build(new ServiceDump { Nodes = [.. distinct ?? []] })
                 .Where(it => sources?.ContainsKey(it.Name) == true);
             var routed =
                 from source in sources ?? Enumerable.Empty<KeyValuePair<string, string>>()
