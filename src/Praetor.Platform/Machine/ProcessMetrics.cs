@@ -59,7 +59,8 @@ public sealed class ProcessMetrics : IDisposable
         Level(
             "process_open_fds",
             "Open file descriptors",
-            static () => OnLinux(KernelFile.Entries("/proc/self/fd").Length)
+            // /proc/self/fd has the same names, but .NET would follow each of its links.
+            static () => OnLinux(KernelFile.Entries("/proc/self/fdinfo").Length)
         );
         Level("process_resident_memory_bytes", "Resident memory of the process", static () => Environment.WorkingSet);
         Level(
