@@ -16,6 +16,9 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
 {
     private const string Unfinished = ".unfinished";
 
+    // Gzip reads and writes 8 KiB at a time, and each call that reaches the file costs a thread switch.
+    private const int BufferBytes = 64 * 1024;
+
     // A cancelled write gets this time to delete its unfinished file. It can delay the shutdown of a server.
     private static readonly TimeSpan CleanupTimeMax = TimeSpan.FromSeconds(2);
 
@@ -80,7 +83,7 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
         WithFilesAsync(
             async (opened, abandoned) =>
             {
-                await using var file = HostFile.OpenRead(Path.Combine(directory, name));
+                await using var file = HostFile.Open(Path.Combine(directory, name), new() { BufferSize = BufferBytes });
                 opened();
                 abandoned.ThrowIfCancellationRequested();
                 return await read(file);
@@ -119,7 +122,12 @@ internal sealed class DirectoryStore(string directory) : IBackupStore
     /// </summary>
     private FileStream CreatePrivately(string name)
     {
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.Write,
+            BufferSize = BufferBytes,
+        };
         return HostFile.Open(Path.Combine(directory, name), options.WithMode(FileModes.Private));
     }
 
