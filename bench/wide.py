@@ -59,6 +59,8 @@ def run_row(clusters: dict[str, Cluster], operation: Operation, options: argpars
             except Unsupported as error:
                 print(f"  {name}: {error}", file=sys.stderr)
                 del samples[name]
+    for cluster in clusters.values():
+        cluster.stop_followers()
     return {name: Cost(*map(statistics.median, zip(*rounds))) for name, rounds in samples.items()}
 
 

@@ -35,6 +35,8 @@ class Cluster:
         self.keys, self.mesh_services = 5000 * size, 100 * size
         self.counter, self.connections = itertools.count(), threading.local()
         self.state: dict[str, Any] = {}
+        # The processes that the current row has started.
+        self.followers: list[subprocess.Popen[bytes]] = []
         self.token = MANAGEMENT
         management = "initial_management" if release(binary) >= (1, 11) else "master"
         self.server = Agent(binary, root, "server")
@@ -44,6 +46,8 @@ class Cluster:
             telemetry={"prometheus_retention_time": "1m"},
             connect={"enabled": True, "ca_config": {"csr_max_per_second": 0}},
         )
+        if release(binary) >= (1, 14):
+            self.server.conf["ports"]["grpc_tls"] = self.server.grpc
         self.client = Agent(binary, root, "client", server=False, join=self.server.gossip)
         self.client.conf.update(primary_datacenter="dc1", acl=build_acl(), connect={"enabled": True})
 
@@ -302,15 +306,18 @@ class Cluster:
         return f"node-{self.random.randrange(self.nodes)}"
 
     def read_processor_seconds(self) -> float:
-        """The processor time of both agents and of the finished commands."""
+        """The processor time of both agents, of the followers and of the finished commands."""
         children = resource.getrusage(resource.RUSAGE_CHILDREN)
-        return (
-            children.ru_utime
-            + children.ru_stime
-            + sum(read_process_clock(agent.pid) for agent in (self.server, self.client))
-        )
+        pids: list[int] = [self.server.pid, self.client.pid, *(it.pid for it in self.followers)]
+        return children.ru_utime + children.ru_stime + sum(map(read_process_clock, pids))
+
+    def stop_followers(self) -> None:
+        while self.followers:
+            self.followers[-1].kill()
+            self.followers.pop().wait()
 
     def stop(self) -> None:
+        self.stop_followers()
         self.client.kill()
         self.server.kill()
 

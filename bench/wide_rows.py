@@ -9,7 +9,9 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+import wide_followers
 from wide_cluster import MANAGEMENT, Cluster, address, encode, intentions, key
+from wide_login import log_in_and_out
 
 Operation = Callable[[Cluster], bytes]
 ROWS: dict[str, Operation] = {}
@@ -285,6 +287,13 @@ def watch(name: str, path: str) -> None:
 watch("the list of services", "/v1/catalog/services")
 watch("the list of nodes", "/v1/catalog/nodes")
 watch("a service's health", "/v1/health/service/svc-1")
+row("http log in with a JWT, and log out")(log_in_and_out)
+row("stream the state of a KV prefix")(wide_followers.read_stream_state)
+row("stream one changed key")(wide_followers.change_streamed_key)
+row("template of the largest service, one change")(wide_followers.change_template)
+row("replicate one policy")(wide_followers.replicate_policy)
+row("replicate one config entry")(wide_followers.replicate_config_entry)
+row("peering one changed instance")(wide_followers.change_exported_instance)
 
 
 # The sidecars keep running their checks, so only the restore follows this row.
