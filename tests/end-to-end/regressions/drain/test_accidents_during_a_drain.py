@@ -66,11 +66,10 @@ def test_agent_that_cannot_reach_the_servers_is_not_drained(agent):
     assert not list_maintenance(client)
 
 
-@pytest.mark.parametrize("old", ["leader", "follower", "consul"])
+# PRAETOR_FROM names the executable of 1.0.0. The tests cannot install that executable themselves.
+@pytest.mark.parametrize("old", ["consul", *(["leader", "follower"] if os.environ.get("PRAETOR_FROM") else [])])
 def test_old_server_on_the_path_rejects_a_drain(old):
-    binary = str(PROGRAMS / "consul/bin/consul") if old == "consul" else os.environ.get("PRAETOR_FROM")
-    if not binary:
-        pytest.skip("PRAETOR_FROM does not name the executable of 1.0.0")
+    binary = str(PROGRAMS / "consul/bin/consul") if old == "consul" else os.environ["PRAETOR_FROM"]
     server = Agent(binary=None if old == "follower" else binary)
     if old == "follower":
         follower = start_server(2, expect=0, binary=binary, wait=True)
