@@ -31,12 +31,12 @@ background() {
 }
 
 echo "= A cluster with encrypted backups, two services and a gateway"
-admin init >init
-at s1 export "$(grep -o 'CONSUL_HTTP_TOKEN=.*' init)"
-sed -n 's/.*CONSUL_HTTP_TOKEN=//p' init >leaver.token
-grep -o 'praetor-recovery1.*' init >old.key
-for host in s2 s3; do grep -o 'praetor1+server.*' init | at "$host" praetor join -; done
-for host in c1 c2; do grep -o 'praetor1+client.*' init | at "$host" praetor join -; done
+admin init >secrets
+at s1 export "$(grep -o 'CONSUL_HTTP_TOKEN=.*' secrets)"
+sed -n 's/.*CONSUL_HTTP_TOKEN=//p' secrets >leaver.token
+grep -o 'praetor-recovery1.*' secrets >old.key
+for host in s2 s3; do grep -o 'praetor1+server.*' secrets | at "$host" praetor join -; done
+for host in c1 c2; do grep -o 'praetor1+client.*' secrets | at "$host" praetor join -; done
 eventually "three servers vote" output 'Failure Tolerance: +1' admin operator autopilot state
 mkdir site && echo hello >site/index.html
 background on c2 python3 -m http.server 8080 --bind 127.0.0.1 --directory site
