@@ -20,6 +20,9 @@ public static class TeamPermissions
 
     extension(Authorizer permissions)
     {
+        /// <summary>Whether a <c>team</c> rule makes the token a member. <c>acl:write</c> alone does not.</summary>
+        public bool IsTeamMember => permissions.Rules.Teams.Count > 0;
+
         /// <summary>
         /// The teams that own a session which this token creates on a node. The list is empty if no <c>team</c> rule
         /// permits such a session.

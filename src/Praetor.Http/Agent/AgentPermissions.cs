@@ -41,7 +41,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
     /// </summary>
     public async ValueTask<bool> MayReadLogAsync(ApiExchange exchange) =>
         await ResolveAsync(exchange) is { } authorizer
-        && await MayAsync(exchange, AclResource.Agent, authorizer.AllowsAny(AclResource.Team, AclAccess.Read) ? AclAccess.Write : AclAccess.Read);
+        && await MayAsync(exchange, AclResource.Agent, authorizer.IsTeamMember ? AclAccess.Write : AclAccess.Read);
 
     /// <summary>
     /// Whether the client may make a change to the agent's services or checks. If not, responds with an error.

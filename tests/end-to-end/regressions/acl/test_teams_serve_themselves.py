@@ -37,6 +37,8 @@ def test_administrator_adds_an_instance_and_repeats_both_commands(acl_agent):
     # The invalid level makes a permitted request fail with 400, instead of streaming.
     log = acl_agent.get("/v1/agent/monitor?loglevel=none", headers=build_token_header(admin))
     assert log.status == 403, "the agent's log names other teams' keys"
+    operator = acl_agent.create_token('acl = "write"\nagent_prefix "" { policy = "read" }')
+    assert acl_agent.get("/v1/agent/monitor?loglevel=none", headers=build_token_header(operator)).status == 400
 
     for field in (
         {"AccessorID": "6a1253d2-1785-24fd-91c2-f8e78c745511"},
