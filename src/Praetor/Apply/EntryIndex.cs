@@ -15,7 +15,8 @@ internal sealed class EntryIndex
 
     /// <summary>While the intentions of one service are invalid, the servers also reject unrelated changes.</summary>
     public bool HasInvalidIntentions() =>
-        GetKind(ConfigEntryKinds.ServiceIntentions).Values.Any(it => EntryChecks.ValidateWrite(Entries, it) is not null);
+        GetKind(ConfigEntryKinds.ServiceIntentions)
+            .Values.Any(it => EntryChecks.ValidateWrite(Entries, it) is not null);
 
     private EntrySet Entries => new(Find, kind => GetKind(kind).Values, ListLinked) { Unchecked = _unchecked };
 
