@@ -153,7 +153,13 @@ def build_requests(rng, agent, objects):
             {"Service": name, "ServiceID": pick([other, ""]), "Node": "ext", "Rotate": rng.random() < 0.2},
         ]
     )
-    command = {"Node": agent.node, "ServiceID": other, "ServiceName": name, "Keep": 1, "Weights": {"Passing": 2, "Warning": 1}}
+    command = {
+        "Node": agent.node,
+        "ServiceID": other,
+        "ServiceName": name,
+        "Keep": 1,
+        "Weights": {"Passing": 2, "Warning": 1},
+    }
     actions = ["register", "deregister", "set-weights", "start-maintenance", "end-maintenance", "drain"]
     return {
         "/v1/acl/token": ("", {"Roles": [{"Name": f"team-{team}-admin"}]}),
