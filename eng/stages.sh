@@ -36,8 +36,8 @@ stage_end-to-end() {
 }
 
 stage_regressions() {
-  eng/setup.sh clients native
-  if is_full; then eng/setup.sh other-tools firewalls; fi
+  eng/setup.sh clients native firewalls
+  if is_full; then eng/setup.sh other-tools; fi
   use_executable
   # The trial takes too long for CI, but the tests of its rules do not.
   once build
