@@ -37,8 +37,6 @@ def test_administrator_adds_an_instance_and_repeats_both_commands(acl_agent):
     # The invalid level makes a permitted request fail with 400, instead of streaming.
     log = acl_agent.get("/v1/agent/monitor?loglevel=none", headers=build_token_header(admin))
     assert log.status == 403, "the agent's log names other teams' keys"
-    operator = acl_agent.create_token('acl = "write"\nagent_prefix "" { policy = "read" }')
-    assert acl_agent.get("/v1/agent/monitor?loglevel=none", headers=build_token_header(operator)).status == 400
 
     for field in (
         {"AccessorID": "6a1253d2-1785-24fd-91c2-f8e78c745511"},
@@ -54,6 +52,11 @@ def test_administrator_adds_an_instance_and_repeats_both_commands(acl_agent):
 
 
 @pytest.mark.full(reason="it starts the executable ten times")
+def test_token_with_acl_write_is_no_member_and_may_follow_the_log(acl_agent):
+    operator = acl_agent.create_token('acl = "write"\nagent_prefix "" { policy = "read" }')
+    assert acl_agent.get("/v1/agent/monitor?loglevel=none", headers=build_token_header(operator)).status == 400
+
+
 def test_team_is_not_created_with_a_bad_name_or_over_existing_objects(acl_agent):
     acl_agent.manage("PUT", "/v1/agent/service/register", {"Name": "Shop-API"})
     acl_agent.manage("PUT", "/v1/agent/service/register", {"Name": "api-gateway", "Kind": "api-gateway"})
