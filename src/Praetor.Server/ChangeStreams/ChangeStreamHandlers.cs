@@ -11,7 +11,7 @@ namespace Praetor.Server.ChangeStreams;
 
 /// <summary>Serves the change stream from this server's history, one reply for each call.</summary>
 /// <remarks>
-/// 1. The server waits until it has a valid epoch and has applied the cursor's index.
+/// 1. The server waits until it has a valid epoch and its history has the cursor's index and the token's last change.
 /// 2. It builds the reply, and starts again if the token's rules have changed meanwhile.
 /// 3. If the reply is empty and the request may block, the server waits for a write to the subject and starts again.
 /// </remarks>
@@ -86,7 +86,7 @@ internal sealed class ChangeStreamHandlers(
             if (TryRead() is not { } reply)
             {
                 if (
-                    !(await CatchUpAsync(table, request, permissions, cancellationToken)).TryGet(
+                    !(await CatchUpAsync(table, request, permissions, grantIndex ?? 0, cancellationToken)).TryGet(
                         out indexMin,
                         out var failure
                     )
@@ -133,6 +133,12 @@ internal sealed class ChangeStreamHandlers(
             }
 
             grantIndex ??= ages.FindGrantIndex(permissions, window.Index);
+            if (window.Index < grantIndex)
+            {
+                // The history advances only after a batch of writes. Its state is still from before the permissions.
+                return null;
+            }
+
             var reader = new HistoryReader<T>(window, subject, permissions, history.ChangeBytesMax);
             return reader.Read(cursor, request.StateAfter, grantIndex.Value);
         }
@@ -143,6 +149,7 @@ internal sealed class ChangeStreamHandlers(
         TableHistory<T> table,
         ChangeStreamRequest request,
         Authorizer permissions,
+        ulong grantIndex,
         CancellationToken cancellationToken
     )
         where T : class
@@ -171,7 +178,7 @@ internal sealed class ChangeStreamHandlers(
         while (time.GetElapsedTime(began) < ChangeStreamRequest.WaitMax && !stopping.IsCancellationRequested)
         {
             history.ConfirmEpoch(epoch, leaderIndex);
-            if (history.FindWindow(table, index)?.Index >= index)
+            if (history.FindWindow(table, index)?.Index >= Math.Max(index, grantIndex))
             {
                 return index;
             }
