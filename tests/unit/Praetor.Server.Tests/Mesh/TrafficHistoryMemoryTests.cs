@@ -7,9 +7,6 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Mesh;
 
-/// <summary>These tests measure the heap of the process, so no other test runs beside them.</summary>
-[CollectionDefinition(nameof(TrafficHistoryMemoryTests), DisableParallelization = true)]
-[Collection(nameof(TrafficHistoryMemoryTests))]
 public sealed class TrafficHistoryMemoryTests(ITestOutputHelper output)
 {
     // The interval in which each of 5,000 agents reports.
@@ -73,27 +70,10 @@ public sealed class TrafficHistoryMemoryTests(ITestOutputHelper output)
         var samples = totals.History.Read(new() { Service = "service-7" }, permissions, TimeSpan.Zero).Samples ?? [];
         Assert.All(samples, static it => Assert.Equal(40, it.Rate));
         var seconds = samples.Sum(static it => it.Seconds);
-        var before = MeasureSettledHeap();
+        var before = ObjectGraph.MeasureBytes(totals);
         totals.History.Drop();
-        var bytes = before - MeasureSettledHeap();
-        GC.KeepAlive((totals, proxies, samples));
+        var bytes = before - ObjectGraph.MeasureBytes(totals);
         output.WriteLine($"The history of {proxyCount} proxies covers {seconds} seconds in {bytes} bytes.");
         return (bytes, seconds);
-    }
-
-    /// <summary>
-    /// Array pools give up the buffers of earlier tests a few at a time, after each full collection. One forced collection
-    /// would count those buffers as part of the history.
-    /// </summary>
-    private static long MeasureSettledHeap()
-    {
-        var bytes = GC.GetTotalMemory(forceFullCollection: true);
-        long earlier;
-        do
-        {
-            earlier = bytes;
-            bytes = GC.GetTotalMemory(forceFullCollection: true);
-        } while (earlier - bytes > 4096);
-        return bytes;
     }
 }
