@@ -255,14 +255,13 @@ def test_two_teams_stay_in_their_scopes(seed, turns):
     agent = AclAgent(config={**build_acl_config(), "journal": {"keep_values": [""]}})
     admins = {it: create_team(agent, it) for it in TEAMS}
     tokens = {it: [admins[it]] for it in TEAMS}
-    succeeded = set()
+    missing = {"/v1/kv/", "/v1/config", "/v1/txn", "/v1/agent/service/register", "/v1/session/destroy/", TEAM_TOKENS}
 
-    for turn, team in zip(range(turns), itertools.cycle(TEAMS)):
+    for turn, team in zip(range(turns + 40), itertools.cycle(TEAMS)):
         add_objects(agent, admins)
         before = read_objects(agent)
         tokens[team][1:] = [it for it in tokens[team][1:] if (team, "token", it["AccessorID"]) in before]
-        paths, responses = take_turn(rng, agent, team, tokens[team], before)
-        succeeded |= paths
+        succeeded, responses = take_turn(rng, agent, team, tokens[team], before)
         after = read_objects(agent)
 
         changed = {it: (before.get(it), after.get(it)) for it in before | after if before.get(it) != after.get(it)}
@@ -275,6 +274,9 @@ def test_two_teams_stay_in_their_scopes(seed, turns):
         values = [f"canary-of-{it}" for it in (*TEAMS, "other") if it != team]
         hidden = [*secrets, *values, *(base64.b64encode(it.encode()).decode() for it in values)]
         assert [it for it in hidden if it in responses] == [], f"turn {turn} of {team}"
+        # The agent's random IDs influence the requests, so a seed does not fix the turn in which a route first succeeds.
+        missing -= {path for _, path in succeeded}
+        if turn + 1 >= turns and not missing:
+            break
 
-    expected = {"/v1/kv/", "/v1/config", "/v1/txn", "/v1/agent/service/register", "/v1/session/destroy/", TEAM_TOKENS}
-    assert expected <= {path for _, path in succeeded}, "the requests are valid, so that ACLs decide them"
+    assert not missing, "the requests are valid, so that ACLs decide them"
