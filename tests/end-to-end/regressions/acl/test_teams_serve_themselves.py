@@ -51,12 +51,12 @@ def test_administrator_adds_an_instance_and_repeats_both_commands(acl_agent):
     assert list_acl_objects(acl_agent) == before[0], "no token gets such a field"
 
 
-@pytest.mark.full(reason="it starts the executable ten times")
 def test_token_with_acl_write_is_no_member_and_may_follow_the_log(acl_agent):
     operator = acl_agent.create_token('acl = "write"\nagent_prefix "" { policy = "read" }')
     assert acl_agent.get("/v1/agent/monitor?loglevel=none", headers=build_token_header(operator)).status == 400
 
 
+@pytest.mark.full(reason="it starts the executable ten times")
 def test_team_is_not_created_with_a_bad_name_or_over_existing_objects(acl_agent):
     acl_agent.manage("PUT", "/v1/agent/service/register", {"Name": "Shop-API"})
     acl_agent.manage("PUT", "/v1/agent/service/register", {"Name": "api-gateway", "Kind": "api-gateway"})
