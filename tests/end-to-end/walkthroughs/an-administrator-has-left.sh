@@ -24,11 +24,6 @@ opens_newest_backup() { praetor snapshot decrypt "$(newest_backup)" - <"$1" >new
 accepts() { on other env PYTHONPATH="$root/tests/support" python3 -Bc 'import sys; from harness.server_port import connect
 sys.exit(connect("10.0.0.11", sys.argv[1]) is None)' "$1"; }
 calls_sidecar() { on other curl -fsSk -m 20 --cert old-leaf.pem https://10.0.0.22:21000/; }
-background() {
-  "$@" >/dev/null 2>&1 &
-  started+=($!)
-  disown
-}
 
 echo "= A cluster with encrypted backups, two services and a gateway"
 admin init >secrets
@@ -39,7 +34,7 @@ for host in s2 s3; do grep -o 'praetor1+server.*' secrets | at "$host" praetor j
 for host in c1 c2; do grep -o 'praetor1+client.*' secrets | at "$host" praetor join -; done
 eventually "three servers vote" output 'Failure Tolerance: +1' admin operator autopilot state
 mkdir site && echo hello >site/index.html
-background on c2 python3 -m http.server 8080 --bind 127.0.0.1 --directory site
+start_quietly on c2 python3 -m http.server 8080 --bind 127.0.0.1 --directory site
 admin services token api -node c2 >api.token
 admin services token web -node c1 >web.token
 admin gateway token terminating egress -port 8444 -service api -node c1 >egress.token
@@ -75,7 +70,7 @@ output true api PUT "kv/lock?acquire=$session"
 write() { for ((n = 0; ; n++)); do if api PUT "kv/written/$n" -d x; then echo "written/$n" >>acknowledged; else echo "$n" >>rejected; fi && sleep 0.5; done; }
 call() { while sleep 0.5; do if calls_api >/dev/null; then echo ok; else echo failed; fi >>calls; done; }
 touch rejected
-background write
+start_quietly write
 writer=${started[-1]}
 
 echo "= Steps 1 to 3"
@@ -102,7 +97,7 @@ follow s1 'settings dns off'
 new_program_token
 follow s1 'revoke-older "$since" -apply'
 eventually "web calls api with the new tokens" calls_api
-background call
+start_quietly call
 
 echo "= Steps 5 to 7"
 follow s1 'keyring -rotate'

@@ -47,6 +47,13 @@ at() {
     bash -eo pipefail -c 'source "$0"; cd "$PWD"; set -a; "$@"; export -p >"$0"' "$work/$1.shell" "${@:2}"
 }
 
+# start_quietly COMMAND...: runs a command without output until the test ends.
+start_quietly() {
+  "$@" >/dev/null 2>&1 &
+  started+=($!)
+  disown
+}
+
 # guide PAGE: the page, from the repository's root, whose blocks the next calls take.
 guide() { page=$1; }
 

@@ -26,11 +26,6 @@ is_healthy() { output 'Failure Tolerance: +1' admin operator autopilot state; }
 has_two_instances() { count 2 '"Node": \{' api c1 GET 'health/connect/api?passing&pretty'; }
 calls_api() { output hello on c1 curl -fsS -m 20 localhost:9191; }
 has_backup_after() { find "$work/backups" -name '*.identity' -newer "$1" | grep .; }
-background() {
-  "$@" >/dev/null 2>&1 &
-  started+=($!)
-  disown
-}
 
 echo "= A cluster with a mesh, backups and a persisted check"
 admin init >secrets
@@ -47,7 +42,7 @@ admin config write - <<<'{"Kind": "service-defaults", "Name": "api", "Protocol":
 admin intention create web api
 mkdir site && echo hello >site/index.html
 for host in c1 c2; do
-  background on "$host" python3 -m http.server 8080 --bind 127.0.0.1 --directory site
+  start_quietly on "$host" python3 -m http.server 8080 --bind 127.0.0.1 --directory site
   at "$host" praetor services add api -port 8080 -check http://127.0.0.1:8080/ -mesh
 done
 at c1 praetor services add web -mesh -upstream api:9191
@@ -63,9 +58,9 @@ output true api c1 PUT "kv/lock?acquire=$session"
 write() { for ((n = 0; ; n++)); do if api c1 PUT "kv/written/$n" -d x; then echo "written/$n" >>acknowledged; else echo "$n" >>rejected; fi && sleep 0.1; done; }
 call() { while sleep 0.1; do if response=$(calls_api); then echo ok; else echo "failed at $(date +%T): $response"; fi >>calls; done; }
 touch rejected
-background write
+start_quietly write
 writer=${started[-1]}
-background call
+start_quietly call
 
 # replace_agents EXECUTABLE: the followers first, then the leader, and then the client agents.
 replace_agents() {
