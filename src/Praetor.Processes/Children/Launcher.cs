@@ -17,7 +17,7 @@ namespace Praetor.Processes.Children;
 /// The request is in numbered environment variables, with one character for each byte. The program's own variables
 /// therefore cannot affect the launcher's runtime, and need not be UTF-8. On macOS, an agent starts the launcher of the
 /// version that is installed now, so this format must not change. In the native executable, launcher.c reads the same
-/// request before the runtime starts, and this class runs only if that has failed.
+/// request between fork and exec, and the child runs this class only if that has failed.
 /// </remarks>
 public static partial class Launcher
 {
