@@ -168,7 +168,7 @@ public sealed class XdsServer
         ];
     }
 
-    internal string ReadSigningKey(IssuedCert leaf) => _agent.Certificates.GetDetails(leaf.CertPEM).AuthorityKeyId;
+    internal string ReadSigningKey(IssuedCert leaf) => _agent.Certificates.ReadAuthorityKeyId(leaf.CertPEM);
 
     internal void Add(ProxyStream stream)
     {

@@ -101,7 +101,7 @@ internal sealed partial class CertificateRenewal(
     {
         var first = enrollment.First;
         var signed = await _source.SignAsync(
-            first.NewKey,
+            first.KeyType,
             first.NamesIn(roots.TrustDomain),
             tokens.OwnToken,
             roots,

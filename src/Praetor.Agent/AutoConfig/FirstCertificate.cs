@@ -16,13 +16,13 @@ namespace Praetor.Agent.AutoConfig;
 /// </summary>
 internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams)
 {
-    /// <summary>A key of the type that the agent's own <c>connect.ca_config</c> names, as in Consul.</summary>
-    public string NewKey() =>
+    /// <summary>The type of key that the agent's own <c>connect.ca_config</c> names, as in Consul.</summary>
+    public (string Type, int Bits) KeyType =>
         ProviderSettings
             .Parse(config.Connect.CA with { Provider = ProviderSettings.BuiltIn })
             .TryGet(out var own, out _)
-            ? seams.Certificates.NewKey(own.PrivateKeyType, own.PrivateKeyBits)
-            : seams.Certificates.NewKey("ec", 256);
+            ? (own.PrivateKeyType, own.PrivateKeyBits)
+            : ("ec", 256);
 
     /// <summary>All names of the agent's certificate.</summary>
     public SubjectNames NamesIn(string trustDomain)
@@ -55,9 +55,9 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
         CancellationToken cancellationToken
     )
     {
-        var key = NewKey();
+        var (type, bits) = KeyType;
         // The servers replace "unknown" with their trust domain.
-        var request = seams.Certificates.NewRequest(key, NamesIn("unknown"));
+        var (key, request) = seams.Certificates.NewKeyAndRequest(type, bits, NamesIn("unknown"));
         var errors = new List<string>();
         foreach (var server in await seams.Servers(cancellationToken))
         {

@@ -62,7 +62,7 @@ internal sealed class LeafSource(
         CancellationToken cancellationToken
     ) =>
         SignAsync(
-            () => issuer.NewKey("ec", 256),
+            ("ec", 256),
             query.Kind switch
             {
                 LeafKind.Server => new SubjectNames
@@ -86,7 +86,7 @@ internal sealed class LeafSource(
 
     /// <summary>Creates a key, and requests a certificate for the given names.</summary>
     public async ValueTask<RpcResult<Leaf>> SignAsync(
-        Func<string> newKey,
+        (string Type, int Bits) keyType,
         SubjectNames names,
         string token,
         KnownRoots roots,
@@ -95,12 +95,12 @@ internal sealed class LeafSource(
     {
         try
         {
-            var key = newKey();
+            var (key, csr) = issuer.NewKeyAndRequest(keyType.Type, keyType.Bits, names);
             var request = new CASignRequest
             {
                 Datacenter = datacenter,
                 Token = token,
-                CSR = issuer.NewRequest(key, names),
+                CSR = csr,
             };
             return (await link.CallAsync(CAMethods.Sign, request, cancellationToken)).TryGet(
                 out var signed,
@@ -160,7 +160,7 @@ internal sealed class LeafSource(
         return new Leaf
         {
             Certificate = certificate,
-            AuthorityKeyId = issuer.GetDetails(certificate.CertPEM).AuthorityKeyId,
+            AuthorityKeyId = issuer.ReadAuthorityKeyId(certificate.CertPEM),
             Roots = roots,
             Fetched = now,
             RenewAt = renewal,

@@ -10,6 +10,11 @@ namespace Praetor.Certificates.Issuing;
 /// <summary>The extensions of mesh certificates, which match those of Consul's built-in CA.</summary>
 public static class MeshCertificates
 {
+    private const string AuthorityKeyIdentifier = "2.5.29.35";
+
+    // The field of a TBSCertificate that has the extensions (RFC 5280, section 4.1).
+    private static readonly Asn1Tag ExtensionsTag = new(TagClass.ContextSpecific, 3);
+
     /// <summary>
     /// The extensions of a CA certificate. A CA that signs only leaf certificates has a path length of 0.
     /// </summary>
@@ -66,10 +71,49 @@ public static class MeshCertificates
 
     /// <summary>The first certificate of a PEM text.</summary>
     /// <exception cref="CryptographicException">There is none, or it is malformed.</exception>
-    public static X509Certificate2 FromPem(string pem) =>
-        X509CertificateLoader.LoadCertificate(
-            PemBlocks.Certificates(pem).FirstOrDefault() ?? throw new CryptographicException(PemBlocks.Missing)
-        );
+    public static X509Certificate2 FromPem(string pem) => X509CertificateLoader.LoadCertificate(DecodeFirst(pem));
+
+    /// <summary>
+    /// The Authority Key Identifier of the first certificate of a PEM text, or nothing if it has none. OpenSSL would need
+    /// longer to load the certificate than the CA needed to sign it.
+    /// </summary>
+    /// <exception cref="CryptographicException">There is no certificate, or it is malformed.</exception>
+    public static ReadOnlyMemory<byte> ReadAuthorityKeyId(string pem)
+    {
+        try
+        {
+            var fields = new AsnReader(DecodeFirst(pem), AsnEncodingRules.BER).ReadSequence().ReadSequence();
+            while (fields.HasData && !fields.PeekTag().HasSameClassAndValue(ExtensionsTag))
+            {
+                fields.ReadEncodedValue();
+            }
+
+            return fields.HasData ? FindAuthorityKeyId(fields.ReadSequence(ExtensionsTag).ReadSequence()) : default;
+        }
+        catch (AsnContentException malformed)
+        {
+            throw new CryptographicException($"malformed certificate: {malformed.Message}", malformed);
+        }
+    }
+
+    private static ReadOnlyMemory<byte> FindAuthorityKeyId(AsnReader extensions)
+    {
+        while (extensions.HasData)
+        {
+            var extension = extensions.ReadSequence();
+            if (extension.ReadObjectIdentifier() == AuthorityKeyIdentifier)
+            {
+                var isCritical = extension.PeekTag() == Asn1Tag.Boolean && extension.ReadBoolean();
+                var decoded = new X509AuthorityKeyIdentifierExtension(extension.ReadOctetString(), isCritical);
+                return decoded.KeyIdentifier.GetValueOrDefault();
+            }
+        }
+
+        return default;
+    }
+
+    private static byte[] DecodeFirst(string pem) =>
+        PemBlocks.Certificates(pem).FirstOrDefault() ?? throw new CryptographicException(PemBlocks.Missing);
 
     /// <summary>
     /// Parses a signing request with its requested extensions. Never sign these extensions unchecked.

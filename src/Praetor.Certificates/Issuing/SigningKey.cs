@@ -28,17 +28,16 @@ public sealed class SigningKey : IDisposable
             _ => HashAlgorithmName.SHA256,
         };
 
-    /// <summary>A new key in PEM, as Go writes it: SEC 1 for <c>ec</c>, PKCS #1 for <c>rsa</c>.</summary>
+    /// <summary>Generates a key of the type <c>ec</c> or <c>rsa</c>.</summary>
     /// <exception cref="CryptographicException">The key type or length is not supported.</exception>
-    public static string NewPem(string type, int bits)
+    public static SigningKey Create(string type, int bits)
     {
         if (type == "rsa" && bits is 2048 or 4096)
         {
-            using var rsa = RSA.Create(bits);
-            return rsa.ExportRSAPrivateKeyPem() + "\n";
+            return new SigningKey(RSA.Create(bits));
         }
 
-        using var curve = ECDsa.Create(
+        var curve = ECDsa.Create(
             (type, bits) switch
             {
                 ("ec", 224) => ECCurve.CreateFromValue("1.3.132.0.33"),
@@ -48,7 +47,7 @@ public sealed class SigningKey : IDisposable
                 _ => throw new CryptographicException($"unknown private key type or length: {type}, {bits} bits"),
             }
         );
-        return curve.ExportECPrivateKeyPem() + "\n";
+        return new SigningKey(curve);
     }
 
     /// <summary>The first key of a PEM text, in SEC 1, PKCS #1 or PKCS #8.</summary>
@@ -61,6 +60,10 @@ public sealed class SigningKey : IDisposable
             ?? Import(RSA.Create(), labelled)
             ?? throw new CryptographicException("the private key is neither ECDSA nor RSA");
     }
+
+    /// <summary>The key as Go writes it: SEC 1 for ECDSA, and PKCS #1 for RSA.</summary>
+    public string ToPem() =>
+        (_key is ECDsa curve ? curve.ExportECPrivateKeyPem() : ((RSA)_key).ExportRSAPrivateKeyPem()) + "\n";
 
     public void Dispose() => _key.Dispose();
 

@@ -23,6 +23,9 @@ public interface ICertificateIssuer
     /// <summary>Creates a certificate signing request for the key and the names.</summary>
     string NewRequest(string privateKey, SubjectNames names);
 
+    /// <summary>Combines <see cref="NewKey"/> and <see cref="NewRequest"/>, which saves loading the key.</summary>
+    (string PrivateKey, string Request) NewKeyAndRequest(string type, int bits, SubjectNames names);
+
     /// <summary>
     /// The key and the alternative names of a request. Its own signature is not checked, and nothing else of it is
     /// read.
@@ -31,6 +34,9 @@ public interface ICertificateIssuer
 
     /// <summary>Parses the first certificate in the PEM text.</summary>
     CertificateDetails GetDetails(string certificate);
+
+    /// <summary>The ID of the key that has signed the first certificate in the PEM text. Empty if it names none.</summary>
+    string ReadAuthorityKeyId(string certificate);
 
     /// <summary>Issues a certificate with exactly the contents of the plan.</summary>
     string Sign(CertificatePlan plan, Signer signer);

@@ -18,7 +18,11 @@ public sealed class X509Issuer : ICertificateIssuer
     private static readonly ConditionalWeakTable<string, LoadedSigner> Signers = [];
 
     /// <inheritdoc/>
-    public string NewKey(string type, int bits) => SigningKey.NewPem(type, bits);
+    public string NewKey(string type, int bits)
+    {
+        using var key = SigningKey.Create(type, bits);
+        return key.ToPem();
+    }
 
     /// <inheritdoc/>
     public SubjectKey DerivePublicKey(string privateKey)
@@ -31,9 +35,14 @@ public sealed class X509Issuer : ICertificateIssuer
     public string NewRequest(string privateKey, SubjectNames names)
     {
         using var key = SigningKey.FromPem(privateKey);
-        var request = new CertificateRequest(BuildSubject(names), key.Public, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(BuildExtension(names));
-        return request.CreateSigningRequestPem(key.Generator) + "\n";
+        return CreateRequest(key, names);
+    }
+
+    /// <inheritdoc/>
+    public (string PrivateKey, string Request) NewKeyAndRequest(string type, int bits, SubjectNames names)
+    {
+        using var key = SigningKey.Create(type, bits);
+        return (key.ToPem(), CreateRequest(key, names));
     }
 
     /// <inheritdoc/>
@@ -50,13 +59,12 @@ public sealed class X509Issuer : ICertificateIssuer
     {
         using var loaded = MeshCertificates.FromPem(certificate);
         var serial = new BigInteger(loaded.SerialNumberBytes.Span, isUnsigned: true, isBigEndian: true);
-        var issuer = loaded.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
         return new CertificateDetails
         {
             Fingerprint = ColonHex.Format(loaded.GetCertHash()),
             Key = ToSubjectKey(loaded.PublicKey),
             KeyId = ColonHex.Format(MeshCertificates.GetKeyId(loaded)),
-            AuthorityKeyId = ColonHex.Format(issuer.GetValueOrDefault().Span),
+            AuthorityKeyId = ReadAuthorityKeyId(certificate),
             IsCA = loaded.Extensions.Any(static it =>
                 it is X509BasicConstraintsExtension { CertificateAuthority: true }
             ),
@@ -68,6 +76,10 @@ public sealed class X509Issuer : ICertificateIssuer
             ),
         };
     }
+
+    /// <inheritdoc/>
+    public string ReadAuthorityKeyId(string certificate) =>
+        ColonHex.Format(MeshCertificates.ReadAuthorityKeyId(certificate).Span);
 
     /// <inheritdoc/>
     public string Sign(CertificatePlan plan, Signer signer)
@@ -103,6 +115,14 @@ public sealed class X509Issuer : ICertificateIssuer
             CertificateTrust.FromPem(root)
             ?? throw new CryptographicException("the root certificate is not a valid certificate");
         return trust.Validate(loaded, [], CertificatePurpose.Server, host: null, now);
+    }
+
+    private static string CreateRequest(SigningKey key, SubjectNames names)
+    {
+        var generator = key.Generator;
+        var request = new CertificateRequest(BuildSubject(names), generator.PublicKey, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(BuildExtension(names));
+        return request.CreateSigningRequestPem(generator) + "\n";
     }
 
     private static LoadedSigner Load(Signer signer)

@@ -107,23 +107,11 @@ internal sealed class LeafSigner(
     {
         var rules = new LeafRules(ca.TrustDomain, settings.Datacenter, settings.Domain);
         var names = GetValueOrThrow(rules.ValidateNames(request.Id, request.Content.Names));
-        var leaf = await _limits.RunAsync(
+        var (leaf, index) = await _limits.RunAsync(
             ca.Settings,
-            () => ca.Provider.SignLeafAsync(new(request.Pem, request.Content.Key, names), cancellationToken),
+            () => SignWithIndexAsync(ca, new(request.Pem, request.Content.Key, names), author, cancellationToken),
             cancellationToken
         );
-        if (
-            ca.Provider.Name == ProviderSettings.Vault
-            && seams.Certificates.GetDetails(leaf.CertPEM).AuthorityKeyId != ca.Root.SigningKeyID
-        )
-        {
-            throw new CAException(
-                RpcErrorCode.Internal,
-                "error issuing cert: Vault signed with an intermediate certificate that differs from the stored one"
-            );
-        }
-
-        var index = await store.NewLeafIndexAsync(author, cancellationToken);
         var chain = (ca.Root.IntermediateCerts ?? []).Prepend(leaf.CertPEM);
         return WithIdentity(leaf, request.Id, names.Uris[0]) with
         {
@@ -131,5 +119,30 @@ internal sealed class LeafSigner(
             CreateIndex = index,
             ModifyIndex = index,
         };
+    }
+
+    private async ValueTask<(IssuedCert Leaf, ulong Index)> SignWithIndexAsync(
+        ReadyCA ca,
+        CheckedRequest request,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
+    {
+        var signing = ca.Provider.SignLeafAsync(request, cancellationToken).AsTask();
+        if (ca.Provider.Name != ProviderSettings.Vault)
+        {
+            // The built-in provider has just proposed a serial number, so both log entries can share one fsync.
+            var indexing = store.NewLeafIndexAsync(author, cancellationToken).AsTask();
+            await Task.WhenAll(signing, indexing);
+            return (await signing, await indexing);
+        }
+
+        var leaf = await signing;
+        return seams.Certificates.ReadAuthorityKeyId(leaf.CertPEM) == ca.Root.SigningKeyID
+            ? (leaf, await store.NewLeafIndexAsync(author, cancellationToken))
+            : throw new CAException(
+                RpcErrorCode.Internal,
+                "error issuing cert: Vault signed with an intermediate certificate that differs from the stored one"
+            );
     }
 }

@@ -25,6 +25,16 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
         Serialize(new SigningRequest(DerivePublicKey(privateKey), names));
 
     /// <inheritdoc/>
+    public (string PrivateKey, string Request) NewKeyAndRequest(string type, int bits, SubjectNames names)
+    {
+        var key = NewKey(type, bits);
+        return (key, NewRequest(key, names));
+    }
+
+    /// <inheritdoc/>
+    public string ReadAuthorityKeyId(string certificate) => GetDetails(certificate).AuthorityKeyId;
+
+    /// <inheritdoc/>
     public SigningRequest ParseRequest(string request) => Deserialize<SigningRequest>(request);
 
     /// <inheritdoc/>
