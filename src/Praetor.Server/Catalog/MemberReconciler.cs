@@ -18,8 +18,8 @@ namespace Praetor.Server.Catalog;
 
 /// <summary>
 /// Reconciles the catalog with the gossip members and their status. It compares members with nodes, and writes the
-/// differences. The comparison runs after a membership change or a restore, and also once a minute in case a client has
-/// changed the catalog. A failed write is retried later, and does not affect other members.
+/// differences. It compares each member that has changed, and all members after a restore and once a minute, in case
+/// a client has changed the catalog. A failed write is retried later, and does not affect other members.
 /// </summary>
 internal sealed partial class MemberReconciler(
     GossipPool lan,
@@ -80,7 +80,7 @@ internal sealed partial class MemberReconciler(
         }
 
         using var whole = metrics.Reconciliation();
-        foreach (var member in members)
+        foreach (var member in isDue || version.Epoch != before.Epoch ? members : ListChanged(members, now))
         {
             await ReconcileAsync(member.Name, member, now, cancellationToken);
         }
@@ -310,6 +310,17 @@ internal sealed partial class MemberReconciler(
     )
         where TCommand : IWireRecord<TCommand> =>
         (await proposals.ProposeWithoutQuotaAsync(type, command, cancellationToken)).Error;
+
+    /// <summary>
+    /// Also lists the members whose retry is due, and the servers, whose registration depends on the other servers.
+    /// </summary>
+    private ImmutableArray<SerfMember> ListChanged(ImmutableArray<SerfMember> members, TimeSpan now)
+    {
+        var (known, due) = (_reconciled.ToHashSet(), _retries.Due(now).ToHashSet(StringComparer.Ordinal));
+        return members.RemoveAll(it =>
+            known.Contains(it) && !due.Contains(it.Name) && it.Tags.GetValueOrDefault("role") != MemberRoles.Server
+        );
+    }
 
     /// <summary>Members that gossip has forgotten since the last comparison.</summary>
     private IEnumerable<string> Reaped(ImmutableArray<SerfMember> members)

@@ -197,10 +197,7 @@ internal static class MemberRegistration
         wanted is null || (snapshot.ServiceOn(node, wanted.ID) is { } instance && instance.SameContent(wanted));
 
     private static string? FindSerfHealth(StateView snapshot, string node) =>
-        snapshot
-            .NodeChecks(null, node, peer: "")
-            .Value.FirstOrDefault(static check => check.CheckID == SerfHealth)
-            ?.Status;
+        snapshot.FindCheck(node, SerfHealth, peer: "") is { CheckID: SerfHealth } check ? check.Status : null;
 
     private static string Number(byte value) => value.ToString(CultureInfo.InvariantCulture);
 }

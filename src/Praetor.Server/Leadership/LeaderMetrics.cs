@@ -21,7 +21,7 @@ internal sealed class LeaderMetrics
         _barrier = Create("leader.barrier", "How long a new leader took to apply what earlier leaders had committed");
         _reconciliation = Create(
             "leader.reconcile",
-            "How long it took to reconcile all gossip members with the catalog"
+            "How long it took to reconcile the gossip members with the catalog"
         );
         _memberReconciliation = Create(
             "leader.reconcileMember",

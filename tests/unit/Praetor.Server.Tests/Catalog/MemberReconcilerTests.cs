@@ -55,6 +55,21 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
         Assert.Equal(["alpha", "beta"], (await NodesAsync(server)).Select(static it => it.Name));
     }
 
+    /// <summary>Bug: each change of a member made the leader compare all members with the catalog.</summary>
+    [Fact]
+    public async Task Member_that_joins_does_not_cause_a_comparison_of_the_other_client_agents()
+    {
+        await using var server = await StartAsync();
+        _network.Deliver(MemberPackets.Alive("beta", "10.0.0.2", Tags("node"), 1));
+        await UntilAsync(server, "beta", static checks => checks is [{ Status: HealthStatus.Passing }]);
+        await server.CallAsync(CatalogMethods.Deregister, new DeregisterRequest { Node = "beta" });
+
+        _network.Deliver(MemberPackets.Alive("gamma", "10.0.0.3", Tags("node", id: OldId), 1));
+
+        await UntilAsync(server, "gamma", static checks => checks is [{ Status: HealthStatus.Passing }]);
+        Assert.Equal(["alpha", "gamma"], (await NodesAsync(server)).Select(static it => it.Name));
+    }
+
     [Fact]
     public async Task Leader_that_a_client_deregisters_is_registered_again()
     {
