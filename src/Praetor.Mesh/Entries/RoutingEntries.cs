@@ -38,28 +38,32 @@ public static class RoutingEntries
     /// </summary>
     public static IReadOnlySet<string> ServicesLeadingTo(EntrySet entries, string service)
     {
-        var naming = (
-            from entry in AllIn(entries)
-            let source = (entry.Name, IsFirstStep: entry.Kind == ConfigEntryKinds.ServiceRouter)
-            from target in ServicesNamedBy(entry)
-            select (target, source)
-        ).ToLookup(static it => it.target, static it => it.source, NameCase.Comparer);
         var reached = new HashSet<string>([service], NameCase.Comparer);
         List<string> followed = [service];
+        List<string> routed = [];
         for (var at = 0; at < followed.Count; at++)
         {
-            followed.AddRange(
-                naming[followed[at]].Where(static it => !it.IsFirstStep).Select(static it => it.Name).Where(reached.Add)
-            );
+            foreach (var entry in EntryLinks.FindEntriesThatName(entries, followed[at]))
+            {
+                // A router is only ever the first step of a request, so nothing leads through it.
+                if (entry.Kind == ConfigEntryKinds.ServiceRouter)
+                {
+                    routed.Add(entry.Name);
+                }
+                else if (reached.Add(entry.Name))
+                {
+                    followed.Add(entry.Name);
+                }
+            }
         }
 
-        reached.UnionWith(followed.SelectMany(name => naming[name]).Select(static it => it.Name));
+        reached.UnionWith(routed);
         return reached;
     }
 
     internal static IEnumerable<ConfigEntry> AllIn(EntrySet entries) => Kinds.SelectMany(entries.ListKind);
 
-    internal static bool ExistFor(EntrySet entries, string service) =>
+    public static bool ExistFor(EntrySet entries, string service) =>
         Kinds.Any(kind => entries.Find(kind, service) is not null);
 
     private static IEnumerable<string> NamedBy(ServiceResolver resolver) =>

@@ -70,9 +70,10 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             toUpstream,
             permissions
         );
+        var undeclared = mesh.Where(static it => it.Any(NeedsNoUpstreams)).Select(static it => it.Key);
         var downstreams = BuildSide(
             pairs.Where(it => targeting.Contains(it.To)).Select(static it => it.From),
-            Read(view.ListNamesByKind(watch, ServiceKinds.Typical)).Where(name => mesh[name].Any(NeedsNoUpstreams)),
+            Read(view.ListNamesByKind(watch, ServiceKinds.Typical, undeclared)),
             toDownstream,
             permissions
         );

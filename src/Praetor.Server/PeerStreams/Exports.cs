@@ -34,8 +34,6 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
     private IReadOnlyList<ExportedService> Items => field ??= _entries.Exports.Services ?? [];
 
-    private HashSet<string> InMesh => field ??= new(view.MeshServiceNames(), NameCase.Comparer);
-
     private HashSet<string> Routed =>
         field ??= new(
             RoutingEntries.Kinds.SelectMany(_entries.ListKind).Select(static it => it.Name),
@@ -107,9 +105,9 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
         ];
 
     private bool IsForMesh(string name) =>
-        Routed.Contains(name)
+        RoutingEntries.ExistFor(_entries, name)
             ? !GetTargets(name).Any(static target => NameCase.Same(target.Service, NeverExported))
-            : InMesh.Contains(name) || Gateways.Any(gateway => view.IsLinked(gateway, name));
+            : view.IsInMesh(name) || Gateways.Any(gateway => view.IsLinked(gateway, name));
 }
 
 /// <summary>The services that are exported to one peer. Both lists are sorted.</summary>

@@ -62,6 +62,10 @@ public sealed partial class StateView
     public IReadOnlyList<AclToken> AclTokens(WatchSet? watch = null) =>
         GetAll(Schema.AclTokens.Prefix(_view, []), IndexTable.AclTokens, watch);
 
+    /// <summary>The tokens that logins with an auth method have created, in the order of <see cref="AclTokens"/>.</summary>
+    public IReadOnlyList<AclToken> AclTokensOfAuthMethod(string name, WatchSet? watch) =>
+        GetAll(Schema.AclTokensByAuthMethod.Prefix(_view, Keys.Create(name)), IndexTable.AclTokens, watch);
+
     /// <summary>All policies, by name.</summary>
     public IReadOnlyList<AclPolicy> AclPolicies(WatchSet? watch = null) =>
         GetAll(Schema.AclPoliciesByName.Prefix(_view, []), IndexTable.AclPolicies, watch);

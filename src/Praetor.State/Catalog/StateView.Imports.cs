@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.State.Tables;
 
 namespace Praetor.State;
@@ -11,7 +12,8 @@ public sealed partial class StateView
         [
             .. ToList(Schema.KindNames.Prefix(_view, Keys.Create(peer)))
                 .Select(static it => it.Name)
-                .Distinct(NameCase.Comparer),
+                .Distinct(NameCase.Comparer)
+                .OrderBy(NameCase.Lower, Utf8Order.Comparer),
         ];
 
     /// <summary>How many instances an imported node has. It stops counting at the given number.</summary>

@@ -21,10 +21,19 @@ public sealed partial class StateView
     );
 
     /// <summary>The names of the local services of a kind, sorted without regard to case.</summary>
-    public Indexed<IReadOnlyList<string>> ListNamesByKind(WatchSet? watch, string kind)
+    /// <param name="watch">Watches all names of the kind, regardless of the filter.</param>
+    /// <param name="kind">The service kind.</param>
+    /// <param name="among">The only names to look for, without regard to case; null for all.</param>
+    public Indexed<IReadOnlyList<string>> ListNamesByKind(
+        WatchSet? watch,
+        string kind,
+        IEnumerable<string>? among = null
+    )
     {
         WatchIndex(watch, IndexTable.ForKindNames(kind));
-        var names = ToList(Schema.KindNames.Prefix(_view, Keys.Create(""))).Where(it => it.Kind == kind);
+        var prefixes =
+            SortNames(among)?.Select(name => KindNames.BuildPrefix(kind, name)) ?? [KindNames.BuildPrefix(kind, null)];
+        var names = prefixes.SelectMany(prefix => ToList(Schema.KindNames.Prefix(_view, prefix)));
         return new(IndexTable.Max(_view, IndexTable.ForKindNames(kind)), [.. names.Select(static it => it.Name)]);
     }
 
@@ -65,24 +74,20 @@ public sealed partial class StateView
     /// <param name="among">The only names to look for, without regard to case; null for all.</param>
     public Indexed<IReadOnlyList<string>> ReachableNames(WatchSet? watch, IEnumerable<string>? among = null)
     {
-        var changes = IndexTable.ForKindNames(ServiceKinds.Typical);
-        WatchIndex(watch, changes);
+        var (index, typical) = ListNamesByKind(watch, ServiceKinds.Typical, among);
         WatchIndex(watch, IndexTable.VirtualIPs);
-        var prefixes =
-            among?.OrderBy(NameCase.Lower, StringComparer.Ordinal).Select(static it => Keys.Create("", it)).ToList()
-            ?? [Keys.Create("")];
-        var typical = prefixes
-            .SelectMany(prefix => ToList(Schema.KindNames.Prefix(_view, prefix)))
-            .Where(static it => it.Kind == ServiceKinds.Typical)
-            .Select(static it => it.Name);
+        var prefixes = SortNames(among)?.Select(static it => Keys.Create("", it)) ?? [Keys.Create("")];
         var addressed = prefixes
             .SelectMany(prefix => ToList(Schema.VirtualIPs.Prefix(_view, prefix)))
             .Select(static it => it.Service.ServiceName.Name);
         return new(
-            IndexTable.Max(_view, changes, IndexTable.VirtualIPs),
+            Math.Max(index, IndexTable.Max(_view, IndexTable.VirtualIPs)),
             [.. typical.Union(addressed, NameCase.Comparer)]
         );
     }
+
+    private static IEnumerable<string>? SortNames(IEnumerable<string>? names) =>
+        names?.OrderBy(NameCase.Lower, StringComparer.Ordinal);
 
     /// <summary>The imported services that have a virtual address: those that peers export for the mesh.</summary>
     public Indexed<IReadOnlyList<PeeredServiceName>> ImportedMeshNames(WatchSet? watch)

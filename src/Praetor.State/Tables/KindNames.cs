@@ -25,6 +25,9 @@ internal static class KindNames
         }
     }
 
+    /// <summary>The prefix of our own services of a kind, or of the one with this name.</summary>
+    public static byte[] BuildPrefix(string kind, string? name) => BuildKey(peer: "", kind, name);
+
     private static void Add(StoreTransaction store, NodeService? service, int change)
     {
         if (service is null)
@@ -39,17 +42,23 @@ internal static class KindNames
             count > 0
                 ? Schema.KindNames.Put(
                     store,
-                    new KindName(key, service.Kind, change > 0 ? service.Service : present?.Name ?? "", count)
+                    new KindName(key, change > 0 ? service.Service : present?.Name ?? "", count)
                 )
                 : Schema.KindNames.Remove(store, key);
     }
 
-    private static byte[] BuildKey(NodeService service)
+    private static byte[] BuildKey(NodeService service) => BuildKey(service.PeerName, service.Kind, service.Service);
+
+    private static byte[] BuildKey(string peer, string kind, string? name)
     {
         var key = new KeyWriter(stackalloc byte[KeyWriter.StackSize]);
-        key.Name(service.PeerName);
-        key.Name(service.Service);
-        key.Text(service.Kind);
+        key.Name(peer);
+        key.Text(kind);
+        if (name is not null)
+        {
+            key.Name(name);
+        }
+
         return key.ToArray();
     }
 }
@@ -57,4 +66,4 @@ internal static class KindNames
 /// <summary>
 /// How many instances have one peer, name and kind; never 0. The name is spelt as in the newest instance.
 /// </summary>
-internal sealed record KindName(byte[] Key, string Kind, string Name, int Count);
+internal sealed record KindName(byte[] Key, string Name, int Count);

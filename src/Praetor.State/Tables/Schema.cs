@@ -98,7 +98,7 @@ internal static partial class Schema
             Keys.Create(instance.Node!.PeerName, instance.Service!.Service, instance.Node.Name, instance.Service.ID)
     );
 
-    /// <summary>Derived from the services: how many have each peer, name and kind.</summary>
+    /// <summary>Derived from the services: how many have each peer, kind and name.</summary>
     public static readonly Table<KindName> KindNames = new(StoreTree.KindNames, static name => name.Key);
 
     /// <summary>

@@ -34,7 +34,11 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
             (view, watch, permissions) =>
             {
                 var now = time.GetUtcNow();
-                var tokens = view.AclTokens(watch).Where(token => !token.IsExpired(now) && Matches(request, token));
+                var candidates =
+                    request.AuthMethod.Length > 0
+                        ? view.AclTokensOfAuthMethod(request.AuthMethod, watch)
+                        : view.AclTokens(watch);
+                var tokens = candidates.Where(token => !token.IsExpired(now) && Matches(request, token));
                 return new AclTokenListReply
                 {
                     Index = view.AclTokensIndex,

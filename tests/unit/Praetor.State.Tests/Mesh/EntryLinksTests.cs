@@ -77,6 +77,48 @@ public sealed class EntryLinksTests
         Assert.Contains("\"s0\"", faults.First(static it => it is not null), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Services_that_lead_to_a_service_are_those_that_a_search_of_all_entries_finds()
+    {
+        var random = new Random(1);
+        string Pick() => $"s{random.Next(12)}";
+        Write(
+            ConfigEntry.Create(
+                ConfigEntryKinds.ProxyDefaults,
+                new ProxyDefaults { Name = ProxyDefaults.Global, Protocol = "http" }
+            )
+        );
+        var longest = 0;
+        for (var step = 0; step < 300; step++)
+        {
+            // The store rejects the config entries that would close a cycle.
+            _ = Write(random.Next(3) == 0 ? Route(Pick(), Pick()) : Redirect(Pick(), Pick()));
+            var (entries, service) = (_state.Now.EntrySet(null).Value, Pick());
+            IEnumerable<string> Naming(string kind, HashSet<string> names) =>
+                entries
+                    .ListKind(kind)
+                    .Where(it => RoutingEntries.ServicesNamedBy(it).Any(names.Contains))
+                    .Select(static it => it.Name);
+            HashSet<string> expected = [service];
+            for (var depth = 0; depth < 12; depth++)
+            {
+                expected.UnionWith([.. Naming(ConfigEntryKinds.ServiceResolver, expected)]);
+            }
+
+            expected.UnionWith([.. Naming(ConfigEntryKinds.ServiceRouter, expected)]);
+            Assert.True(expected.SetEquals(RoutingEntries.ServicesLeadingTo(entries, service)), $"step {step}");
+            longest = Math.Max(longest, expected.Count);
+        }
+
+        Assert.InRange(longest, 6, 12);
+    }
+
+    private static ConfigEntry Route(string name, string to) =>
+        ConfigEntry.Create(
+            ConfigEntryKinds.ServiceRouter,
+            new ServiceRouter { Name = name, Routes = [new() { Destination = new() { Service = to } }] }
+        );
+
     private static ConfigEntry Redirect(string name, string to) =>
         ConfigEntry.Create(
             ConfigEntryKinds.ServiceResolver,
