@@ -50,6 +50,13 @@ class Cluster:
             self.server.conf["ports"]["grpc_tls"] = self.server.grpc
         self.client = Agent(binary, root, "client", server=False, join=self.server.gossip)
         self.client.conf.update(primary_datacenter="dc1", acl=build_acl(), connect={"enabled": True})
+        # The harness's xDS client always connects to port 8502, so each cluster needs its own loopback address.
+        # The address stays empty for a release without delta xDS.
+        self.xds_address = ""
+        if release(binary) >= (1, 10):
+            self.xds_address = f"127.2.{self.client.http // 256}.{self.client.http % 256}"
+            self.client.conf["addresses"] = {"grpc": self.xds_address}
+            self.client.conf["ports"]["grpc"] = 8502
 
     def start(self) -> None:
         self.server.start().ready()

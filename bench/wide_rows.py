@@ -10,6 +10,7 @@ from typing import Any
 from urllib.parse import quote
 
 import wide_followers
+import wide_xds
 from wide_cluster import MANAGEMENT, Cluster, address, encode, intentions, key
 from wide_login import log_in_and_out
 
@@ -294,6 +295,10 @@ row("template of the largest service, one change")(wide_followers.change_templat
 row("replicate one policy")(wide_followers.replicate_policy)
 row("replicate one config entry")(wide_followers.replicate_config_entry)
 row("peering one changed instance")(wide_followers.change_exported_instance)
+row("xds one changed endpoint")(wide_xds.change_endpoint)
+row("xds one changed intention")(wide_xds.change_intention)
+row("xds one changed config entry")(wide_xds.change_config_entry)
+row("xds register, configure and deregister a new proxy")(wide_xds.configure_new_proxy)
 
 
 # The sidecars keep running their checks, so only the restore follows this row.
