@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+import wide_dotnet
 import wide_followers
 import wide_xds
 from wide_cluster import MANAGEMENT, Cluster, address, encode, intentions, key
@@ -289,6 +290,9 @@ watch("the list of services", "/v1/catalog/services")
 watch("the list of nodes", "/v1/catalog/nodes")
 watch("a service's health", "/v1/health/service/svc-1")
 row("http log in with a JWT, and log out")(log_in_and_out)
+row("dotnet read a random key")(wide_dotnet.read_key)
+row("dotnet health of a random service")(wide_dotnet.read_healthy_instances)
+row("dotnet load a KV prefix as configuration")(wide_dotnet.load_configuration)
 row("stream the state of a KV prefix")(wide_followers.read_stream_state)
 row("stream one changed key")(wide_followers.change_streamed_key)
 row("template of the largest service, one change")(wide_followers.change_template)
