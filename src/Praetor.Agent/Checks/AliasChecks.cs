@@ -42,8 +42,11 @@ internal sealed class AliasChecks(
     // The timeout for resolving all tokens of a round, so that unreachable servers do not hold up the statuses.
     private static readonly TimeSpan TokensWaitMax = TimeSpan.FromSeconds(1);
 
-    // Whether the last round has hidden outputs because it could not resolve their tokens. The next round then visits all checks.
-    private bool _hasTimedOut;
+    // Nothing reports that the servers are back, or that a token has gained a permission.
+    private static readonly TimeSpan HiddenRetryPause = TimeSpan.FromSeconds(10);
+
+    // When an output was first hidden since the last retry. The retry visits all checks.
+    private long? _hiddenAt;
 
     /// <summary>Updates the alias checks until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -58,18 +61,20 @@ internal sealed class AliasChecks(
                 Volatile.Write(ref hasAliases, true);
                 var view = local.View;
                 var current = (Local: view.HealthChanges, Remote: nodes.Version);
+                var untilRetry = _hiddenAt is { } at ? HiddenRetryPause - time.GetElapsedTime(at) : TimeSpan.MaxValue;
+                var isRetry = untilRetry <= TimeSpan.Zero;
 
                 // During a reload, the view lacks checks that may be critical. The last condition detects a reload that
                 // has just ended. Each change and the end of a pause wake this loop.
-                if (current == seen || local.IsPaused || local.View.HealthChanges != view.HealthChanges)
+                if ((current == seen && !isRetry) || local.IsPaused || local.View.HealthChanges != view.HealthChanges)
                 {
                     Volatile.Write(ref hasAliases, view.HasAliasChecks || current != seen);
-                    await wake.WaitAsync(TimeSpan.MaxValue, stopping);
+                    await wake.WaitAsync(isRetry ? TimeSpan.MaxValue : untilRetry, stopping);
                     continue;
                 }
 
-                var changed =
-                    current.Remote == seen.Remote && !_hasTimedOut ? current.Local.ListSince(seen.Local) : null;
+                var changed = current.Remote == seen.Remote && !isRetry ? current.Local.ListSince(seen.Local) : null;
+                _hiddenAt = isRetry ? null : _hiddenAt;
                 seen = current;
                 nodes.Follow(view.NodeAliasChecks.Where(IsRemote).Select(GetTargetNode).ToHashSet(), stopping);
                 await UpdateAsync(view, changed, stopping);
@@ -123,8 +128,6 @@ internal sealed class AliasChecks(
                 runner.Publish(entry.Check.CheckID, entry.Registration, result.Status, result.Output, runner.Now);
             }
         }
-
-        _hasTimedOut = timeout.IsOver;
     }
 
     /// <summary>
@@ -162,10 +165,8 @@ internal sealed class AliasChecks(
             // The permissions are unknown, so the output is hidden.
         }
 
-        return found.Result with
-        {
-            Output = HiddenOutput,
-        };
+        _hiddenAt ??= time.GetTimestamp();
+        return found.Result with { Output = HiddenOutput };
     }
 
     /// <summary>The result; null while nothing is known about the other node.</summary>

@@ -2,6 +2,7 @@
 
 import pytest
 
+from harness.acl import READ_ALL, build_token_header
 from harness.agents import Agent
 from harness.clusters import start_client
 from harness.waiting import wait_until
@@ -21,6 +22,25 @@ def test_alias_check_does_not_borrow_the_agent_token(acl_agent):
     acl_agent.manage("PUT", "/v1/catalog/register", node)
     output = run_check(acl_agent, AliasNode="sql", AliasService="db")["Output"]
     assert output == "Service db could not be found on node sql", "an anonymous client learns nothing about db"
+
+
+def test_alias_check_shows_the_output_once_its_token_may_read_it(acl_agent):
+    """Bug: the output stayed hidden until the aliased check changed, also after a start without servers."""
+
+    def read_output():
+        return acl_agent.manage("GET", "/v1/agent/checks")["service:web"]["Output"]
+
+    acl_agent.manage("PUT", "/v1/agent/service/register", {"Name": "db", "Check": {"TTL": "1h"}})
+    acl_agent.manage("PUT", "/v1/agent/check/fail/service:db?note=private")
+    token = acl_agent.create_token('service "web" { policy = "write" }')
+    web = {"Name": "web", "Check": {"AliasService": "db"}}
+    acl_agent.put("/v1/agent/service/register", web, headers=build_token_header(token)).require_ok()
+    wait_until(lambda: "lacks permission" in read_output(), "the output is hidden")
+
+    policies = [*token["Policies"], {"ID": acl_agent.create_policy(READ_ALL)["ID"]}]
+    acl_agent.manage("PUT", f"/v1/acl/token/{token['AccessorID']}", {"Policies": policies})
+
+    wait_until(lambda: "private" in read_output(), "the output is shown")
 
 
 @pytest.mark.full(reason="two agents with TLS")
