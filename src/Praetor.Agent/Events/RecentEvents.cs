@@ -14,7 +14,7 @@ internal sealed class RecentEvents
 
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private volatile IReadOnlyList<UserEvent> _newest = [];
+    private volatile UserEvent[] _newest = [];
     private List<TaskCompletionSource> _waiting = [];
     private bool _isEnded;
 
@@ -24,12 +24,12 @@ internal sealed class RecentEvents
     public bool TryAdd(UserEvent it)
     {
         var known = _newest;
-        if (known.Any(other => other.ID == it.ID))
+        if (Array.Exists(known, other => other.ID == it.ID))
         {
             return false;
         }
 
-        IReadOnlyList<UserEvent> newest = [.. known.Skip(known.Count == Max ? 1 : 0), it];
+        UserEvent[] newest = [.. known.AsSpan(known.Length == Max ? 1 : 0), it];
         List<TaskCompletionSource> waiting;
         lock (_gate)
         {

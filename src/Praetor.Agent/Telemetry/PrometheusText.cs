@@ -7,7 +7,12 @@ namespace Praetor.Agent.Telemetry;
 internal sealed class PrometheusText
 {
     /// <summary>The quantiles that Consul reports.</summary>
-    private static readonly double[] Quantiles = [0.5, 0.9, 0.99];
+    private static readonly (double Part, string Label)[] Quantiles =
+    [
+        (0.5, "quantile=\"0.5\""),
+        (0.9, "quantile=\"0.9\""),
+        (0.99, "quantile=\"0.99\""),
+    ];
 
     private readonly StringBuilder _text = new();
 
@@ -21,16 +26,17 @@ internal sealed class PrometheusText
         Declare(flat, FormatType(metric.Kind), metric.Help.Length > 0 ? metric.Help : name);
         foreach (var one in series)
         {
+            var labels = one.Labels.Count > 0 ? FormatLabels(one) : "";
             switch (metric.Kind)
             {
                 case MetricKind.Gauge:
-                    Append(flat, "", one, quantile: null, one.Level);
+                    Append(flat, "", labels, one.Level);
                     break;
                 case MetricKind.Counter:
-                    Append(flat, "", one, quantile: null, metric.IsOfProcess ? one.Level : one.Sum);
+                    Append(flat, "", labels, metric.IsOfProcess ? one.Level : one.Sum);
                     break;
                 case MetricKind.Sample:
-                    AppendSummary(flat, one);
+                    AppendSummary(flat, labels, one);
                     break;
             }
         }
@@ -57,36 +63,31 @@ internal sealed class PrometheusText
         _text.Append("# TYPE ").Append(name).Append(' ').Append(type).Append('\n');
     }
 
-    private void AppendSummary(string name, MetricSeries series)
+    private void AppendSummary(string name, string labels, MetricSeries series)
     {
         var values = series.Interval.RecentValues();
-        foreach (var quantile in Quantiles)
+        foreach (var (part, label) in Quantiles)
         {
-            Append(name, "", series, quantile, values.Quantile(quantile));
+            Append(name, "", labels.Length > 0 ? $"{labels},{label}" : label, values.Quantile(part));
         }
 
-        Append(name, "_sum", series, quantile: null, series.Sum);
-        Append(name, "_count", series, quantile: null, series.Count);
+        Append(name, "_sum", labels, series.Sum);
+        Append(name, "_count", labels, series.Count);
     }
 
-    private void Append(string name, string suffix, MetricSeries series, double? quantile, double value)
+    private void Append(string name, string suffix, string labels, double value)
     {
         _text.Append(name).Append(suffix);
-        var separator = '{';
-        foreach (var (label, text) in series.Labels)
+        if (labels.Length > 0)
         {
-            _text.Append(separator).Append(FormatLabel(SanitizeName(label), text));
-            separator = ',';
+            _text.Append('{').Append(labels).Append('}');
         }
 
-        if (quantile is { } part)
-        {
-            _text.Append(separator).Append(CultureInfo.InvariantCulture, $"quantile=\"{part}\"");
-            separator = ',';
-        }
-
-        _text.Append(separator == ',' ? "} " : " ").Append(FormatValue(value)).Append('\n');
+        _text.Append(' ').Append(FormatValue(value)).Append('\n');
     }
+
+    private static string FormatLabels(MetricSeries series) =>
+        string.Join(',', series.Labels.Select(static it => FormatLabel(SanitizeName(it.Key), it.Value)));
 
     private static string FormatType(MetricKind kind) =>
         kind switch

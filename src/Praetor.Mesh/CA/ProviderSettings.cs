@@ -122,12 +122,12 @@ public static class ProviderSettings
     /// <summary>
     /// The IDs under which the provider's record may be stored: the current ID, then the IDs of older Consul releases.
     /// </summary>
-    public static IReadOnlyList<string> ListStateIds(CAProviderConfig settings, bool isPrimary) =>
-        [
-            ComputeStateId(settings, isPrimary),
-            ComputeHash($"{settings.PrivateKey},{settings.RootCert},{FormatBoolean(isPrimary)}"),
-            $"{settings.PrivateKey},{settings.RootCert}",
-        ];
+    public static IEnumerable<string> ListStateIds(CAProviderConfig settings, bool isPrimary)
+    {
+        yield return ComputeStateId(settings, isPrimary);
+        yield return ComputeHash($"{settings.PrivateKey},{settings.RootCert},{FormatBoolean(isPrimary)}");
+        yield return $"{settings.PrivateKey},{settings.RootCert}";
+    }
 
     internal static IEnumerable<KeyValuePair<string, object?>> NormalizeKeys(CAConfiguration configuration) =>
         (configuration.Config ?? new SortedList<string, object?>())
