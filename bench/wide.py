@@ -105,13 +105,12 @@ def main() -> None:
     results: Results = {title: {} for title in ROWS if re.search(options.only, title)}
     for size in map(int, options.sizes.split(",")):
         with tempfile.TemporaryDirectory(prefix="wide-") as root:
-            clusters = {
-                name: Cluster(os.path.abspath(binary), os.path.join(root, name), size, options.seed)
-                for name, binary in binaries.items()
-            }
+            clusters: dict[str, Cluster] = {}
             try:
-                for cluster in clusters.values():
-                    cluster.start()
+                # A cluster chooses its ports when it is created, and the connections of another could take them.
+                for name, binary in binaries.items():
+                    clusters[name] = Cluster(os.path.abspath(binary), os.path.join(root, name), size, options.seed)
+                    clusters[name].start()
                 for title in results:
                     results[title][size] = run_row(clusters, ROWS[title], options)
                 memory = ", ".join(f"{name} {it.server.read_memory_mib('VmHWM'):.0f}" for name, it in clusters.items())
