@@ -8,6 +8,7 @@ import os
 import re
 import sys
 import tarfile
+import time
 import uuid
 from pathlib import Path
 
@@ -27,6 +28,8 @@ SERVER_SETTINGS = {
     "connect": {"ca_config": {"root_cert_ttl": CENTURY}},
     "raft_logstore": {"wal": {"segment_size_mb": 1}},
 }
+# With these variables, the S3 client looks for no other credentials.
+SERVER_VARIABLES = {"AWS_ACCESS_KEY_ID": "recorded", "AWS_SECRET_ACCESS_KEY": "recorded"}
 SERVER_PATHS = [
     *(f"/v1/praetor/{it}" for it in ("backup-plan", "cluster-version", "external-checks", "journal/prefixes")),
     "/v1/praetor/journal?limit=1000",
@@ -35,12 +38,14 @@ SERVER_PATHS = [
     "/v1/kv/?recurse",
     "/v1/config/mesh/mesh",
     "/v1/catalog/service/external",
+    "/v1/session/list",
+    "/v1/acl/roles",
 ]
 CLIENT_PATHS = ["/v1/agent/services", "/v1/agent/checks", "/v1/agent/service/web-sidecar-proxy"]
 
 
-def run(machine, *command):
-    result = machine.run_cli(*command)
+def run(machine, *command, input=b""):
+    result = machine.run_cli(*command, input=input)
     assert result.returncode == 0, f"{command}: {result.err}"
     return result.out
 
@@ -58,7 +63,34 @@ def list_metadata_keys(server):
     return sorted(set(re.findall(r'"Key": ?"(praetor-[^"]+)"', run(server, "snapshot", "decode", path))))
 
 
-def store_settings(server, backups):
+def rotate_secrets(server, since):
+    """Revokes older tokens, replaces the servers' CA, and returns the new recovery key."""
+    run(server, "acl", "token", "revoke-older", since, "-apply")
+    step, directory = ("machine", "ca"), f"{make_directory()}/next"
+    output = run(server, *step, "new", "-config-dir", server.config_dir, directory)
+    for name, file in ("trust", "ca.pem"), ("use", "ca-key.pem"), ("finish", "ca.pem"):
+        command = (*step, name, "-config-dir", server.config_dir, f"{directory}/{file}")
+        if "Restart the agent" in server.run_cli(*command).err:
+            server.stop()
+            server.start()
+        run(server, *command)
+    return re.search(r"praetor-recovery1\S+", output)[0]
+
+
+def store_team(server):
+    """Stores a team with a lock, and a running lock delay. Returns the secret of a member."""
+    run(server, "team", "create", "shop")
+    member = server.manage("PUT", "/v1/acl/token", {"Roles": [{"Name": "team-shop-member"}]})["SecretID"]
+    headers = {"X-Consul-Token": member}
+    for key in "shop/lock", "shop/delayed":
+        request = {"Node": "outside", "NodeChecks": [], "LockDelay": "60s"}
+        session = server.put("/v1/session/create", request, headers=headers).require_ok().json["ID"]
+        assert server.put(f"/v1/kv/{key}?acquire={session}", headers=headers).json, "the member gets the lock"
+    server.manage("PUT", f"/v1/session/destroy/{session}")
+    return member
+
+
+def store_settings(server, backups, recovery_key):
     """Stores each setting of the cluster, and the records that the leader derives from the settings."""
     run(server, "settings", "journal", "-keep", "config/")
     run(server, "kv", "put", "config/color", "red")
@@ -83,10 +115,14 @@ def store_settings(server, backups):
     assert connection.getresponse().status == 200, "the server opens the change stream"
     connection.close()
 
+    endpoint = f"-aws-s3-endpoint=http://{server.address}:8081"
+    run(server, "settings", "backups", "-unencrypted", endpoint, "-aws-s3-force-path-style", "s3://missing/dc1")
     run(server, "settings", "backups", backups)
     wait_until(lambda: any("last-backup" in it for it in list_metadata_keys(server)), "the leader takes a backup")
+    run(server, "settings", "backup-encryption", "on", input=recovery_key)
+    wait_until(lambda: glob.glob(f"{backups}/*.snap.age.identity"), "the leader takes an encrypted backup")
     server.manage("PUT", "/v1/praetor/backup-plan/pause")
-    run(server, "operator", "cluster-version", "-hold=1")
+    run(server, "operator", "cluster-version", "-hold=2")
 
 
 def store_local_state(client):
@@ -94,7 +130,7 @@ def store_local_state(client):
     client.manage("PUT", "/v1/config", {"Kind": "service-defaults", "Name": "web", "Protocol": "http"})
     sidecar = {"Checks": [{"CheckID": "proxy", "Name": "proxy", "TTL": CENTURY}]}
     check = {"CheckID": "alive", "TTL": CENTURY}
-    for name in "web", "idle":
+    for name in "web", "idle", "drained":
         service = {
             "Name": name,
             "Port": 80,
@@ -102,9 +138,11 @@ def store_local_state(client):
         }
         client.manage("PUT", "/v1/agent/service/register", service)
     client.manage("PUT", "/v1/agent/check/register", {"Name": "disk", "TTL": CENTURY})
+    client.manage("PUT", "/v1/agent/check/register", {"Name": "alias", "ServiceID": "idle", "AliasService": "web"})
     client.manage("PUT", "/v1/agent/check/pass/alive?note=recorded")
     client.manage("PUT", "/v1/agent/check/warn/disk?note=nearly+full")
     client.manage("PUT", "/v1/agent/service/maintenance/idle?enable=true&reason=recorded")
+    run(client, "drain", "-service=drained", "-except=drained", "-wait=6s")
     token = client.create_token('key_prefix "config/" { policy = "read" }')["SecretID"]
     client.manage("PUT", "/v1/agent/token/default", {"Token": token})
     wait_until(lambda: client.resolve("web.service.consul"), "DNS finds the service")
@@ -119,8 +157,11 @@ def anonymize(member):
 
 
 def record(target):
-    server = Machine(0, "s1", SERVER_SETTINGS)
-    _, join_token = server.init()
+    server = Machine(0, "s1", SERVER_SETTINGS, env=SERVER_VARIABLES)
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 1))
+    server.init()
+    recovery_key = rotate_secrets(server, since)
+    join_token = run(server, "machine", "invite", "-config-dir", server.config_dir)
     client = join(Machine(1, "c1", {**CLIENT_SETTINGS, "acl": {"enable_token_persistence": True}}), join_token)
     stolen = join(Machine(2, "stolen", CLIENT_SETTINGS), join_token)
     revoked = re.search(r'agent += "([^"]+)"', Path(stolen.config_dir, "praetor-secrets.hcl").read_text())[1]
@@ -129,13 +170,14 @@ def record(target):
 
     # The backup is older than the revocation.
     backups = make_directory()
-    store_settings(server, backups)
+    store_settings(server, backups, recovery_key)
     stolen.stop()
     run(server, "machine", "revoke", "-force", "stolen")
 
     description = {
+        "team_token": store_team(server),
         "management_token": server.management_token,
-        "recovery_key": re.search(r"praetor-recovery1\S+", server.init_output)[0],
+        "recovery_key": recovery_key,
         "revoked_token": revoked,
         "metadata_keys": list_metadata_keys(server),
         "raft_cluster_id": Path(server.data_dir, "raft/cluster-id").read_text().strip(),

@@ -20,6 +20,7 @@ RELEASES = REPOSITORY / "tests/recordings/releases"
 VERSIONS = sorted(
     (it.parent.name for it in RELEASES.glob("*/machines.json")), key=lambda it: [*map(int, re.findall(r"\d+", it))]
 )
+VERSIONS_AFTER_FIRST = [it for it in VERSIONS if it != "1.0.0"]
 STORED_DATA_WARNING = re.compile(
     r"\[(WARN|ERROR)\].*(damaged|corrupt|discard|journal|not (be )?(read|load|pars)|(load|pars|decod|restor)ing|file=)",
     re.IGNORECASE,
@@ -115,6 +116,33 @@ def test_recovery_key_opens_the_backup(version):
     server.start()
     assert server.get("/v1/kv/config/color?raw", headers=server.management_headers).text == "blue"
     assert read_status(server, recording.facts["revoked_token"]) == 200, "the backup is older than the revocation"
+
+
+@pytest.mark.parametrize("version", VERSIONS_AFTER_FIRST)
+def test_recovery_key_opens_the_encrypted_backup(version):
+    recording, server = Recording(version), Machine(0, "s1")
+    (backup,) = recording.root.glob("backups/*.snap.age")
+    result = server.set_up("init", "-restore", backup, input=recording.facts["recovery_key"])
+    assert result.returncode == 0, result.err
+    server.start()
+    assert server.get("/v1/kv/config/color?raw", headers=server.management_headers).text == "blue"
+
+
+@pytest.mark.parametrize("version", VERSIONS_AFTER_FIRST)
+def test_team_drain_and_revocation_of_old_tokens_stay_in_effect(version):
+    recording = Recording(version)
+    server, client = recording.server.start(), recording.client.start()
+
+    session = server.manage("GET", "/v1/kv/shop/lock")[0]["Session"]
+    member = {"X-Consul-Token": recording.facts["team_token"]}
+    assert server.put(f"/v1/session/destroy/{session}", headers=member).status == 200, "the team owns its session"
+
+    result = client.run_cli("drain", "-end", "-service=drained")
+    assert result.returncode == 0, result.err
+    wait_until(lambda: client.resolve("drained.service.consul"), "the drain has ended")
+
+    result = server.run_cli("snapshot", "restore", "-force", RELEASES / "1.0.0/state.snap")
+    assert result.returncode == 1 and "-allow-revoked-tokens" in result.err, result.err
 
 
 def test_damaged_files_cause_warnings_that_this_test_notices():
