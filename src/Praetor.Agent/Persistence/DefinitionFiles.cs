@@ -117,6 +117,12 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
 
     private void SaveWithoutSync(string path, byte[] content)
     {
+        // Most reports of a TTL check change only the expiry. A new file would double the cost of such a request.
+        if (disk.TryOverwrite(path, content))
+        {
+            return;
+        }
+
         using (var file = ReplacedFile.CreateTemporary(disk, path))
         {
             file.Append(content);

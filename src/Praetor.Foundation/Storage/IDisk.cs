@@ -64,6 +64,12 @@ public interface IDisk
     /// </remarks>
     void Rename(string source, string destination);
 
+    /// <summary>
+    /// Replaces a file's content without a new file, if a crash would then leave either the old or the new content. The
+    /// change is not synced. If the result is false, nothing has changed, and the caller renames a new file instead.
+    /// </summary>
+    bool TryOverwrite(string path, ReadOnlyMemory<byte> content) => false;
+
     /// <summary>Makes the creations, renames and removals in a directory durable.</summary>
     void SyncDirectory(string path);
 

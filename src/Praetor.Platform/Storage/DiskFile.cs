@@ -30,16 +30,21 @@ internal sealed class DiskFile : IDiskFile
 
     public void Append(ReadOnlySpan<byte> bytes)
     {
+        WriteAt(_length, bytes);
+        Volatile.Write(ref _length, _length + bytes.Length);
+    }
+
+    /// <summary>Does not change <see cref="Length"/>.</summary>
+    public void WriteAt(long offset, ReadOnlySpan<byte> bytes)
+    {
         try
         {
-            RandomAccess.Write(_handle, bytes, _length);
+            RandomAccess.Write(_handle, bytes, offset);
         }
         catch (Exception failure) when (IsFailedWrite(failure))
         {
             throw DiskFailure.Create("writing to", _fullPath, failure);
         }
-
-        Volatile.Write(ref _length, _length + bytes.Length);
     }
 
     // Writes zeros instead of calling fallocate. After fallocate, the first write to each block still updates the file

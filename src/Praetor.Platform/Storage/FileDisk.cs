@@ -9,6 +9,9 @@ namespace Praetor.Platform.Storage;
 /// </summary>
 public sealed class FileDisk : IDisk
 {
+    // The smallest unit that a disk writes as a whole.
+    private const int SectorBytes = 512;
+
     private readonly string _root;
     private readonly SpareDescriptors _spares = new();
 
@@ -39,6 +42,18 @@ public sealed class FileDisk : IDisk
 
     public void Rename(string source, string destination) =>
         Do($"renaming to {destination}", source, full => RenameOver(full, FullPath(destination)));
+
+    public bool TryOverwrite(string path, ReadOnlyMemory<byte> content)
+    {
+        if (content.Length > SectorBytes || Do("examining", path, ReadLength) != content.Length)
+        {
+            return false;
+        }
+
+        using var file = Do("opening", path, full => new DiskFile(path, full, FileMode.Open, FileAccess.Write));
+        file.WriteAt(0, content.Span);
+        return true;
+    }
 
     public void SyncDirectory(string path) => Do("syncing the directory", path, DurableWrites.SyncDirectory);
 
@@ -148,6 +163,8 @@ public sealed class FileDisk : IDisk
             Directory.Delete(full, recursive: true);
         }
     }
+
+    private static long? ReadLength(string full) => new FileInfo(full) is { Exists: true } file ? file.Length : null;
 
     private static void RenameOver(string from, string to)
     {

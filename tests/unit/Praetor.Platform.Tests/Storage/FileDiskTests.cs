@@ -28,6 +28,24 @@ public sealed class FileDiskTests : DiskContract, IDisposable
         Assert.Equal("0600", Mode("raft/lock"));
     }
 
+    [Theory]
+    [InlineData(512, 512, true)]
+    [InlineData(513, 513, false)]
+    [InlineData(100, 99, false)]
+    [InlineData(100, 101, false)]
+    public void File_is_overwritten_only_within_one_sector_and_at_its_length(int before, int after, bool isOverwritten)
+    {
+        var (disk, path) = (NewDisk(), Path.Join(_root, "a"));
+        var content = Enumerable.Repeat((byte)1, after).ToArray();
+        Assert.False(disk.TryOverwrite("a", content));
+        Assert.False(File.Exists(path));
+        File.WriteAllBytes(path, new byte[before]);
+
+        Assert.Equal(isOverwritten, disk.TryOverwrite("a", content));
+
+        Assert.Equal(isOverwritten ? content : new byte[before], File.ReadAllBytes(path));
+    }
+
     [Fact]
     public void A_file_above_the_size_limit_is_a_failure_of_the_disk()
     {
