@@ -70,7 +70,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             toUpstream,
             permissions
         );
-        var undeclared = mesh.Where(static it => it.Any(NeedsNoUpstreams)).Select(static it => it.Key);
+        var undeclared = mesh.Where(static it => it.Any(NeedsNoUpstreams)).Select(static it => it.Key).OfType<string>();
         var downstreams = BuildSide(
             pairs.Where(it => targeting.Contains(it.To)).Select(static it => it.From),
             Read(view.ListNamesByKind(watch, ServiceKinds.Typical, undeclared)),
