@@ -45,7 +45,7 @@ public sealed class FileDisk : IDisk
 
     public bool TryOverwrite(string path, ReadOnlyMemory<byte> content)
     {
-        if (content.Length > SectorBytes || Do("examining", path, ReadLength) != content.Length)
+        if (content.Length > SectorBytes || Do("examining", path, ReadWritableLength) != content.Length)
         {
             return false;
         }
@@ -164,7 +164,8 @@ public sealed class FileDisk : IDisk
         }
     }
 
-    private static long? ReadLength(string full) => new FileInfo(full) is { Exists: true } file ? file.Length : null;
+    private static long? ReadWritableLength(string full) =>
+        new FileInfo(full) is { Exists: true, IsReadOnly: false } file ? file.Length : null;
 
     private static void RenameOver(string from, string to)
     {

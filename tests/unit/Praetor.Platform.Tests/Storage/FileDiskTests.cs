@@ -47,6 +47,18 @@ public sealed class FileDiskTests : DiskContract, IDisposable
     }
 
     [Fact]
+    public void Read_only_file_is_left_to_the_rename()
+    {
+        var path = Path.Join(_root, "a");
+        File.WriteAllBytes(path, [0]);
+        File.SetAttributes(path, FileAttributes.ReadOnly);
+
+        Assert.False(NewDisk().TryOverwrite("a", new byte[] { 1 }));
+
+        File.SetAttributes(path, FileAttributes.Normal);
+    }
+
+    [Fact]
     public void A_file_above_the_size_limit_is_a_failure_of_the_disk()
     {
         using var file = NewDisk().OpenAppend("a");
