@@ -312,13 +312,17 @@ internal sealed partial class MemberReconciler(
         (await proposals.ProposeWithoutQuotaAsync(type, command, cancellationToken)).Error;
 
     /// <summary>
-    /// Also lists the members whose retry is due, and the servers, whose registration depends on the other servers.
+    /// Also lists the members whose retry is due, and those whose registration depends on other members: the servers,
+    /// and members that are not alive and may have had a living namesake.
     /// </summary>
     private ImmutableArray<SerfMember> ListChanged(ImmutableArray<SerfMember> members, TimeSpan now)
     {
         var (known, due) = (_reconciled.ToHashSet(), _retries.Due(now).ToHashSet(StringComparer.Ordinal));
         return members.RemoveAll(it =>
-            known.Contains(it) && !due.Contains(it.Name) && it.Tags.GetValueOrDefault("role") != MemberRoles.Server
+            it.Status == MemberStatus.Alive
+            && known.Contains(it)
+            && !due.Contains(it.Name)
+            && it.Tags.GetValueOrDefault("role") != MemberRoles.Server
         );
     }
 

@@ -71,6 +71,22 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Failed_member_becomes_critical_when_its_namesake_fails_too()
+    {
+        await using var server = await StartAsync();
+        _network.Deliver(MemberPackets.Alive("Web", "10.0.0.2", Tags("node"), 1));
+        await UntilAsync(server, "Web", static checks => checks is [{ Status: HealthStatus.Passing }]);
+        _network.Deliver(MemberPackets.Alive("web", "10.0.0.3", Tags("node", id: OldId), 1));
+        _network.Deliver(MemberPackets.Failed("Web", 1));
+        _network.Deliver(MemberPackets.Alive("zeta", "10.0.0.4", Tags("node", id: Id[..^1] + "3"), 1));
+        await UntilAsync(server, "zeta", static checks => checks is [{ Status: HealthStatus.Passing }]);
+
+        _network.Deliver(MemberPackets.Failed("web", 1));
+
+        await UntilAsync(server, "Web", static checks => checks is [{ Status: HealthStatus.Critical }]);
+    }
+
+    [Fact]
     public async Task Leader_that_a_client_deregisters_is_registered_again()
     {
         await using var server = await StartAsync();
