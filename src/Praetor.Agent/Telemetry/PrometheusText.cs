@@ -49,7 +49,7 @@ internal sealed class PrometheusText
     {
         foreach (var (labels, value) in series)
         {
-            _text.Append(name).Append('{').Append(labels).Append("} ").Append(FormatValue(value)).Append('\n');
+            Append(name, "", labels, value);
         }
     }
 

@@ -4,17 +4,14 @@ using System.Security.Cryptography.X509Certificates;
 using Praetor.Certificates.Chains;
 using Praetor.Certificates.Pem;
 using Praetor.Certificates.Trust;
+using AuthorityKeyIdentifier = Org.BouncyCastle.Asn1.X509.AuthorityKeyIdentifier;
+using X509CertificateStructure = Org.BouncyCastle.Asn1.X509.X509CertificateStructure;
 
 namespace Praetor.Certificates.Issuing;
 
 /// <summary>The extensions of mesh certificates, which match those of Consul's built-in CA.</summary>
 public static class MeshCertificates
 {
-    private const string AuthorityKeyIdentifier = "2.5.29.35";
-
-    // The field of a TBSCertificate that has the extensions (RFC 5280, section 4.1).
-    private static readonly Asn1Tag ExtensionsTag = new(TagClass.ContextSpecific, 3);
-
     /// <summary>
     /// The extensions of a CA certificate. A CA that signs only leaf certificates has a path length of 0.
     /// </summary>
@@ -82,34 +79,13 @@ public static class MeshCertificates
     {
         try
         {
-            var fields = new AsnReader(DecodeFirst(pem), AsnEncodingRules.BER).ReadSequence().ReadSequence();
-            while (fields.HasData && !fields.PeekTag().HasSameClassAndValue(ExtensionsTag))
-            {
-                fields.ReadEncodedValue();
-            }
-
-            return fields.HasData ? FindAuthorityKeyId(fields.ReadSequence(ExtensionsTag).ReadSequence()) : default;
+            var extensions = X509CertificateStructure.GetInstance(DecodeFirst(pem)).Extensions;
+            return AuthorityKeyIdentifier.FromExtensions(extensions)?.KeyIdentifier?.GetOctets();
         }
-        catch (AsnContentException malformed)
+        catch (Exception malformed) when (malformed is ArgumentException or InvalidOperationException or IOException)
         {
             throw new CryptographicException($"malformed certificate: {malformed.Message}", malformed);
         }
-    }
-
-    private static ReadOnlyMemory<byte> FindAuthorityKeyId(AsnReader extensions)
-    {
-        while (extensions.HasData)
-        {
-            var extension = extensions.ReadSequence();
-            if (extension.ReadObjectIdentifier() == AuthorityKeyIdentifier)
-            {
-                var isCritical = extension.PeekTag() == Asn1Tag.Boolean && extension.ReadBoolean();
-                var decoded = new X509AuthorityKeyIdentifierExtension(extension.ReadOctetString(), isCritical);
-                return decoded.KeyIdentifier.GetValueOrDefault();
-            }
-        }
-
-        return default;
     }
 
     private static byte[] DecodeFirst(string pem) =>

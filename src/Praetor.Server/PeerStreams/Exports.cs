@@ -34,11 +34,8 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
     private IReadOnlyList<ExportedService> Items => field ??= _entries.Exports.Services ?? [];
 
-    private HashSet<string> Routed =>
-        field ??= new(
-            RoutingEntries.Kinds.SelectMany(_entries.ListKind).Select(static it => it.Name),
-            NameCase.Comparer
-        );
+    private IReadOnlyList<string> Routed =>
+        field ??= Sorted(RoutingEntries.Kinds.SelectMany(_entries.ListKind).Select(static it => it.Name));
 
     private IReadOnlyList<ConfigEntry> Gateways =>
         field ??= [.. _entries.ListKind(ConfigEntryKinds.TerminatingGateway)];
@@ -60,7 +57,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
         var names = Sorted(
             hasWildcard ? listed.Concat(view.ListNamesByKind(watch, ServiceKinds.Typical).Value) : listed
         );
-        var candidates = hasWildcard ? Sorted(names.Concat(Routed.Order(StringComparer.Ordinal))) : names;
+        var candidates = hasWildcard ? Sorted(names.Concat(Routed)) : names;
         return new(names, candidates.FindAll(IsForMesh));
     }
 
