@@ -100,7 +100,7 @@ internal sealed class MachineRevokeCommand : ApiCommand
         return hasToken
             ? $"Revoked {node}. It still has the gossip key, the DNS token, the tokens of its services and, if it was "
                 + "a server, the CA's private key.\nIf the "
-                + "machine was stolen, see \"Revoke\" in docs/howto/start-a-secure-cluster.md."
+                + "machine was stolen, see \"If a node was stolen or compromised\" in docs/howto/remove-a-node.md."
             : $"Removed {node}. No ACL token was deleted, because the machine had no token from a join.";
     }
 }

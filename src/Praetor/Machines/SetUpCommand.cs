@@ -19,7 +19,7 @@ internal abstract class SetUpCommand : Command
     protected const string SetUpAlready = "This machine is set up already";
 
     protected const string StartOverAdvice =
-        "To start over, see \"Set up a node again\" in docs/howto/start-a-secure-cluster.md.";
+        "To start over, see \"Set up a node again\" in docs/howto/repair-a-node.md.";
 
     private readonly GoFlag<string> _configDirectory;
     private readonly GoFlag<string> _dataDirectory;
