@@ -83,7 +83,7 @@ internal static class DnsKeys
             "The maximum number of records in a UDP response to a query without EDNS."
         )
         .Reloads()
-        .Explain("The minimum is 0, which counts as 1.")
+        .Explain("The minimum is 0, which counts as 1. A value above 8 counts as 8.")
         .HasEffect();
 
     [Setting<DnsConfig>]

@@ -119,7 +119,7 @@ public sealed class ElectionPaperTests
         Assert.True(bench.Only<RaftMessage.VoteReply>("b").IsGranted);
     }
 
-    [Fact] // raft.md, rule 2.
+    [Fact]
     public void Vote_is_on_disk_before_it_is_given()
     {
         var bench = new CoreBench().Tick(1.0).Receive(AskedBy("b", 2, 1, 1));
@@ -263,7 +263,7 @@ public sealed class ElectionPaperTests
         Assert.Equal(RaftRole.Follower, bench.Core.Role.Kind);
     }
 
-    [Fact] // raft.md, rule 6.
+    [Fact]
     public void Leader_with_a_stalled_disk_steps_down()
     {
         var bench = new CoreBench().Lead().Propose("a");

@@ -55,7 +55,7 @@ public sealed class ReplicationPaperTests
         );
     }
 
-    [Fact] // raft.md, rule 2: the leader counts itself at its durable index.
+    [Fact] // The leader counts itself at its durable index.
     public void Leader_without_followers_commits_only_what_is_on_its_disk()
     {
         var bench = new CoreBench(voters: "a").Lead().Propose("x");
@@ -129,7 +129,7 @@ public sealed class ReplicationPaperTests
         );
     }
 
-    [Fact] // raft.md, rule 4: truncate only on a real conflict.
+    [Fact] // Truncate only on a real conflict.
     public void Late_message_does_not_truncate_what_came_after_it()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, 1, 1, 1, 1, 1, 1)).Persist();
@@ -140,7 +140,7 @@ public sealed class ReplicationPaperTests
         Assert.Equal(2UL, bench.Only<RaftMessage.AppendReply>().Index.Value);
     }
 
-    [Fact] // raft.md, rule 4: a follower's commit = min(leader's commit, prev + n).
+    [Fact] // A follower's commit = min(leader's commit, prev + n).
     public void Follower_commits_only_up_to_the_last_entry_that_the_message_confirms()
     {
         // Entries 2 and 3 of term 2 may not be the leader's: it has only shown that entry 1 matches.
@@ -148,7 +148,7 @@ public sealed class ReplicationPaperTests
         Assert.Equal(new LogIndex(1), bench.Core.Commit);
     }
 
-    [Fact] // raft.md, rule 2: entries durable, then the acknowledgement.
+    [Fact] // Entries durable, then the acknowledgement.
     public void Follower_acknowledges_only_what_is_on_its_disk()
     {
         var bench = new CoreBench().Receive(Entries("b", 1, 1, 1, 1, 1, 1));
@@ -167,7 +167,7 @@ public sealed class ReplicationPaperTests
         Assert.Equal(("b", false, 2UL), (reply.To.Value, reply.IsSuccess, reply.Term.Value));
     }
 
-    [Fact] // raft.md, rule 4.
+    [Fact]
     public void Batches_are_bounded()
     {
         var bench = new CoreBench().Lead().Match("b", 2);

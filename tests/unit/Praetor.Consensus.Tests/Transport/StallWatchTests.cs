@@ -9,7 +9,7 @@ namespace Praetor.Consensus.Tests.Transport;
 public sealed class StallWatchTests
 {
     /// <summary>
-    /// raft.md, F8: one timeout that bounds a whole backlog or snapshot means that a slow link never catches up.
+    /// One timeout that bounds a whole backlog or snapshot means that a slow link never catches up.
     /// </summary>
     [Fact]
     public void Connection_times_out_after_ten_seconds_without_progress_and_not_before()
