@@ -90,7 +90,8 @@ internal sealed class DrainStart(DrainTarget target, int keep, IReadOnlyList<str
 
             target.Report(
                 LacksInstances(rejection)
-                    ? $"{DrainTexts.MustWait}, because other instances have left the catalog."
+                    ? $"{DrainTexts.MustWait}, because too few other instances are in the catalog. "
+                        + "If no instance is restarting, stop this command, and add instances or pass -except."
                     : $"{rejection}."
             );
             await ReturnToServiceAsync();

@@ -33,7 +33,7 @@ internal sealed class ClusterVersionCommand : ApiCommand
             Before you roll back to an older executable, hold the version that the older
             executable supports:
 
-                $ praetor operator cluster-version -hold=0
+                $ praetor operator cluster-version -hold=1
 
             Before you return to Consul, hold the features of its release:
 

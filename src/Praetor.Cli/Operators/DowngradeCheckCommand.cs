@@ -53,9 +53,9 @@ internal sealed class DowngradeCheckCommand : ApiCommand
                     Reading,
                     cancellationToken
                 );
+                var release = _consul.Value.Length > 0 ? _consul.Value : "1.16";
                 if (obstacles.Count == 0 && !_format.IsJson)
                 {
-                    var release = _consul.Value.Length > 0 ? _consul.Value : "1.16";
                     context.Output.WriteLine($"No stored record prevents a downgrade to Consul {release}");
                     return ExitCodes.Success;
                 }
@@ -67,7 +67,12 @@ internal sealed class DowngradeCheckCommand : ApiCommand
                         .. obstacles.Select(static it => (string[])[it.Kind, it.Name, it.Uses]),
                     ]
                 );
-                if (obstacles.Count > 0 && obstacles.All(static it => it.Unenforced))
+                if (obstacles.Count == 0)
+                {
+                    return ExitCodes.Success;
+                }
+
+                if (obstacles.All(static it => it.Unenforced))
                 {
                     context.Error.WriteLine(
                         "Consul can load the state, but would not enforce these rules. "
@@ -76,7 +81,11 @@ internal sealed class DowngradeCheckCommand : ApiCommand
                     return OnlyUnenforcedRules;
                 }
 
-                return obstacles.Count == 0 ? ExitCodes.Success : ExitCodes.FailedRemotely;
+                context.Error.WriteLine(
+                    $"Change or delete these records before you return to Consul {release}. For a rollback to an "
+                        + "older Praetor, use `praetor operator cluster-version -hold` instead of this list."
+                );
+                return ExitCodes.FailedRemotely;
             }
         );
 }

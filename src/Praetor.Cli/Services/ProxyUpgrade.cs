@@ -18,6 +18,14 @@ internal sealed class ProxyUpgrade(HostSystem host, string executable)
     public async Task<CommandOutcome> RunAsync(Action<string> report, CancellationToken cancellationToken)
     {
         host.RequireRoot("upgrade proxies");
+        if (!host.HasSystemd)
+        {
+            throw new CommandException(
+                "This host does not run systemd. To replace a proxy by hand, see \"Upgrade without refusing a "
+                    + "connection\" in docs/howto/run-the-built-in-proxy.md."
+            );
+        }
+
         var table = await host.SystemctlAsync(
             "list-units",
             "--state=active",

@@ -67,7 +67,9 @@ internal sealed class DrainEndpoints(ApiAgent agent)
         }
 
         // Status 404 would look like an agent that lacks the endpoint.
-        await exchange.RespondBadRequestAsync("The agent has no service instance with this ID");
+        await exchange.RespondBadRequestAsync(
+            "The agent has no service instance with this ID. GET /v1/agent/services lists the IDs on this node"
+        );
         return false;
     }
 

@@ -48,7 +48,7 @@ public sealed class DrainCommandTests : IDisposable
         var run = await RunAsync();
 
         Assert.Equal((0, 70), (run.Exit, _agent.Seconds));
-        Assert.Contains("have left the catalog", run.Output, StringComparison.Ordinal);
+        Assert.Contains("too few other instances are in the catalog", run.Output, StringComparison.Ordinal);
     }
 
     [Fact]

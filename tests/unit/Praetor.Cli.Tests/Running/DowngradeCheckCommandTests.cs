@@ -20,5 +20,6 @@ public sealed class DowngradeCheckCommandTests
 
         Assert.Equal(exit, run.Exit);
         Assert.Contains(words, run.Output, StringComparison.Ordinal);
+        Assert.Equal(exit == 2, run.Error.Contains("before you return to Consul 1.16", StringComparison.Ordinal));
     }
 }

@@ -14,6 +14,21 @@ public sealed class ProxyUpgradeTests : IDisposable
     private readonly SortedDictionary<string, int> _mainProcesses = new() { [Edge] = 10, [Web] = 20 };
     private readonly List<string> _reloaded = [];
 
+    public ProxyUpgradeTests() => Directory.CreateDirectory(SystemdDirectory);
+
+    private string SystemdDirectory => $"{_host.System.Root}/run/systemd/system";
+
+    [Fact]
+    public async Task Host_without_systemd_is_referred_to_the_manual_steps()
+    {
+        Directory.Delete(SystemdDirectory);
+
+        var failure = await Assert.ThrowsAsync<CommandException>(() => UpgradeAsync(processAfterReload: 21));
+
+        Assert.Contains("run-the-built-in-proxy.md", failure.Message, StringComparison.Ordinal);
+        Assert.Empty(_reloaded);
+    }
+
     [Fact]
     public async Task Only_proxies_with_a_replaced_executable_are_reloaded()
     {
