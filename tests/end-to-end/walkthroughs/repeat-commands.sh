@@ -5,8 +5,8 @@ own_directories=/var/backups
 machines s1=10.0.0.11 s2=10.0.0.12 s3=10.0.0.13 c1=10.0.0.21 c2=10.0.0.22 other=10.0.0.66
 
 # These commands of Praetor change nothing, or run until they are stopped. Every other command must be run below.
-not_repeated="acl explain|demo|health|history|kv diff|locks|migrate check|operator downgrade-check|operator state-hash|registrator
-|session list|settings show|snapshot list|template|troubleshoot call"
+not_repeated="acl explain|demo|diff|health|history|kv diff|locks|migrate check|operator downgrade-check|operator state-hash|registrator
+|session list|settings show|snapshot list|team token list|template|top|troubleshoot call"
 # These commands are steps of one procedure. an-administrator-has-left.sh and the tests of the rotation repeat them.
 not_repeated+="|acl token revoke-older|machine ca (new|trust|use|finish)|snapshot decrypt"
 
@@ -109,6 +109,27 @@ for mode in in-a-row together; do
   # The stand-in for systemctl lists no units. tests/end-to-end/packages upgrades real proxies.
   both c1 services upgrade-proxies
   eventually "web calls api" calls_api
+
+  both c1 drain -service db -except db -wait 6s
+  count 1 'ID: +db' at c1 praetor maint
+  both c1 drain -end -service db
+  count 0 'ID: +db' at c1 praetor maint
+
+  echo "= Teams and files, $mode"
+  # Of two simultaneous runs, the run that loses a race for an ACL object stops, and the other run finishes.
+  if [ $mode = together ]; then racing=one; else racing=once; fi
+  $racing s1 team create shop
+  count 3 '^team-shop-' admin acl role list
+  both s1 team token create shop -role member -name ci
+  for accessor in $(admin team token list shop | grep -oP '^[0-9a-f-]{36}'); do one s1 team token delete shop "$accessor"; done
+  count 0 '[0-9a-f-]{36}' admin team token list shop
+  $racing s1 team delete shop -apply
+  count 0 '^team-shop-' admin acl role list
+  admin kv put "$mode/color" blue
+  one s1 export -covers "kv/$mode/" "$mode"
+  printf green >"$mode/kv/$mode/color"
+  one s1 apply "$mode"
+  output '^green$' admin kv get "$mode/color"
 
   echo "= Gateways, $mode"
   new_certificate
