@@ -62,12 +62,12 @@ start_quietly write
 writer=${started[-1]}
 start_quietly call
 
-# replace_agents EXECUTABLE: the followers first, then the leader, and then the client agents.
+# replace_agents EXECUTABLE ORDER: in ORDER, the word `servers` stands for the followers and then the leader.
 replace_agents() {
   local servers="s1 s2 s3" leading host
   ln -sfn "$1" praetor
   leading=$(admin operator raft list-peers | awk '$4 == "leader" { print $1 }')
-  for host in ${servers/$leading/} $leading c1 c2; do
+  for host in ${2/servers/${servers/$leading/} $leading}; do
     follow "$host" 'install -m 0755'
     eventually "the servers are healthy after the restart of $host" is_healthy
     eventually "$host has all members" count 5 '"Status": 1,' api "$host" GET 'agent/members?pretty'
@@ -96,17 +96,17 @@ hold() { eventually "the version is held" output 'Every Praetor server has taken
 
 echo "= An upgrade with the version held"
 hold
-replace_agents "$binary"
+replace_agents "$binary" "servers c1 c2"
 verify '1 \(held\)'
 
 echo "= The rollback"
 hold
-replace_agents "$older"
+replace_agents "$older" "c1 c2 servers"
 verify '1 \(held\)'
 admin operator cluster-version -release
 
 echo "= An upgrade that lets the version rise"
-replace_agents "$binary"
+replace_agents "$binary" "servers c1 c2"
 touch upgraded
 verify 2
 kill "$writer"
