@@ -247,9 +247,14 @@ public sealed class LocalAgent
 
     /// <summary>
     /// Schedules a full sync after a server has joined the LAN pool, or after the agent has moved to another cluster. The
-    /// servers may have lost their data, and may have broadcast their leader's election before they joined. Does not block.
+    /// servers may have lost their data, and may have broadcast their leader's election before they joined. Proxies that
+    /// wait for their central configuration ask again. Does not block.
     /// </summary>
-    public void ServerJoined() => _antiEntropy.CompareSoon();
+    public void ServerJoined()
+    {
+        _antiEntropy.CompareSoon();
+        _proxies.ServerJoined();
+    }
 
     /// <summary>The ACL token for the requests that the agent sends on behalf of a service.</summary>
     public string GetToken(ServiceEntry entry) => Tokens.Get(entry);

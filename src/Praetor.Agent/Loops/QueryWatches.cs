@@ -75,6 +75,17 @@ internal sealed class QueryWatches<TKey, TResponse>(
         }
     }
 
+    /// <summary>Ends the backoff of the watches that have had only errors, by replacing them with new watches.</summary>
+    public void RestartFailed(CancellationToken stopping)
+    {
+        var failing = _watches.Where(static it => it.Value.Watch is { Response: null, Error: not null });
+        foreach (var (thing, _) in failing.ToList())
+        {
+            End(thing);
+            Start(thing, stopping);
+        }
+    }
+
     /// <summary>The latest response for a key; null before the first one.</summary>
     public TResponse? Find(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Response;
 

@@ -44,8 +44,17 @@ internal sealed partial class ProxyConfigLoop(
     private readonly Lock _respondedLock = new();
     private HashSet<ProxyQuery> _responded = [];
 
+    private bool _hasServerJoined;
+
     /// <summary>Null if the agent has no data directory.</summary>
     public SavedCentralConfigs? Saved { get; init; }
+
+    /// <summary>Repeats the failed first queries at once, because proxies cannot start without them. Does not block.</summary>
+    public void ServerJoined()
+    {
+        Volatile.Write(ref _hasServerJoined, true);
+        _wake.Raise();
+    }
 
     /// <summary>Updates the proxies until the agent stops.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -67,6 +76,11 @@ internal sealed partial class ProxyConfigLoop(
         {
             for (ChangeTrail? seen = null; ; await _wake.WaitAsync(TimeSpan.MaxValue, stopping))
             {
+                if (Interlocked.Exchange(ref _hasServerJoined, false))
+                {
+                    responses.RestartFailed(stopping);
+                }
+
                 var view = local.View;
                 var ids =
                     view.ProxyChanges.ListSince(seen)

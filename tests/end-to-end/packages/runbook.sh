@@ -106,7 +106,9 @@ eventually "DNS works again" output '^10.0.0.22$' instances
 verify "recovery"
 
 for host in $servers c1 c2; do at "$host" systemctl restart consul 'consul-sidecar@*'; done
-verify "a restart of everything"
+# The new servers have the old addresses, so calls work before the client agents have noticed the new cluster.
+# After their restart, those agents first wait for their former cluster.
+wait_seconds=90 verify "a restart of everything"
 for name in runbook repair-a-node replace-tokens; do
   guide "docs/howto/$name.md"
   followed

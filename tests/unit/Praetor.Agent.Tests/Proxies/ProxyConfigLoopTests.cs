@@ -120,6 +120,24 @@ public sealed class ProxyConfigLoopTests : IServerLink
             Assert.Equal("http", ReadProtocol("web-sidecar"));
         });
 
+    /// <summary>
+    /// Bug: a sidecar whose agent had started during an outage waited for up to a minute after the servers were back.
+    /// </summary>
+    [Fact]
+    public void Waiting_proxy_gets_its_configuration_as_soon_as_a_server_joins() =>
+        Run(async () =>
+        {
+            _error = RpcError.NoLeader;
+            Add("web-sidecar", "web");
+            await Task.Delay(TimeSpan.FromMinutes(3), _world);
+
+            _error = null;
+            _proxies.ServerJoined();
+            await Task.Delay(TimeSpan.FromMilliseconds(10), _world);
+
+            Assert.Equal("http", ReadProtocol("web-sidecar"));
+        });
+
     [Fact]
     public void Proxy_is_registered_without_central_config_if_its_token_cannot_read_config_entries() =>
         Run(async () =>
