@@ -27,7 +27,17 @@ public sealed partial class StateTransaction
         }
 
         RemoveChunks(opNum);
-        return [.. parts.SelectMany(part => part.Data)];
+
+        // In the native executable, SelectMany would copy one byte at a time.
+        var command = new byte[parts.Sum(static part => part.Data.Length)];
+        var rest = command.AsSpan();
+        foreach (var part in parts)
+        {
+            part.Data.CopyTo(rest);
+            rest = rest[part.Data.Length..];
+        }
+
+        return command;
     }
 
     /// <summary>Removes all parts of a command.</summary>
