@@ -61,7 +61,8 @@ public sealed partial class StateView
         var keys = new List<ByteString>();
         var mayBeSkipped = false;
         var rest = Schema.Kv.From(_view, prefix.Span);
-        while (rest.MoveNext() && rest.Current.Key is var key && key.Span.StartsWith(prefix.Span))
+        // The tree's own key saves loading each entry, which is a cache miss in a large store.
+        while (rest.MoveNext() && ByteString.Adopt(rest.Key) is var key && key.Span.StartsWith(prefix.Span))
         {
             // The skip waits for a directory's second key, because a search costs more than one step.
             if (mayBeSkipped && key.Span.StartsWith(keys[^1].Span))
