@@ -59,12 +59,13 @@ public sealed class X509Issuer : ICertificateIssuer
     {
         using var loaded = MeshCertificates.FromPem(certificate);
         var serial = new BigInteger(loaded.SerialNumberBytes.Span, isUnsigned: true, isBigEndian: true);
+        var issuer = loaded.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
         return new CertificateDetails
         {
             Fingerprint = ColonHex.Format(loaded.GetCertHash()),
             Key = ToSubjectKey(loaded.PublicKey),
             KeyId = ColonHex.Format(MeshCertificates.GetKeyId(loaded)),
-            AuthorityKeyId = ReadAuthorityKeyId(certificate),
+            AuthorityKeyId = ColonHex.Format(issuer.GetValueOrDefault().Span),
             IsCA = loaded.Extensions.Any(static it =>
                 it is X509BasicConstraintsExtension { CertificateAuthority: true }
             ),
