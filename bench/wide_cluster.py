@@ -17,7 +17,7 @@ import uuid
 from collections.abc import Callable
 from typing import Any
 
-from side_by_side import Agent, release
+from side_by_side import Agent, choose_management_key, release
 
 MANAGEMENT = str(uuid.uuid4())
 
@@ -38,11 +38,10 @@ class Cluster:
         # The processes that the current row has started.
         self.followers: list[subprocess.Popen[bytes]] = []
         self.token = MANAGEMENT
-        management = "initial_management" if release(binary) >= (1, 11) else "master"
         self.server = Agent(binary, root, "server")
         self.server.conf.update(
             primary_datacenter="dc1",
-            acl=build_acl(**{management: MANAGEMENT}),
+            acl=build_acl(**{choose_management_key(binary): MANAGEMENT}),
             telemetry={"prometheus_retention_time": "1m"},
             connect={"enabled": True, "ca_config": {"csr_max_per_second": 0}},
         )
