@@ -160,7 +160,10 @@ internal sealed class RaftScenario
             _cluster.Start(server);
         }
 
-        if (!_cluster.RunUntil(() => TakesWrites() && HasEverybodyEverything(), HealedWithin))
+        if (
+            !_cluster.RunUntil(() => TakesWrites() && HasEverybodyEverything(), HealedWithin)
+            && !_cluster.Servers.Any(NeedsLostRestoreForQuorum)
+        )
         {
             throw new NoProgressException("the faults have stopped, and some server does not learn what is committed");
         }
@@ -193,6 +196,19 @@ internal sealed class RaftScenario
 
     private bool HoldsUncommittedRestore(SimServer server) =>
         server.IsUp && _cluster.Checker.IsJustRestored(server.Machine);
+
+    /// <summary>
+    /// The limit that "A lost restore" in docs/internals/raft.md describes, although every server is running. The
+    /// server's log continues without a restore, and a membership change has left no quorum without those who hold it.
+    /// </summary>
+    private bool NeedsLostRestoreForQuorum(SimServer server) =>
+        _changesMembership
+        && server.Core is { } core
+        && core.Configuration.IsVoter(server.Id)
+        && !CommitRule.IsMajority(core.Configuration, id => !HoldsRestoreThatLogLacks(_cluster.Find(id)!, core.Log)); // Not null: all members are simulated.
+
+    private bool HoldsRestoreThatLogLacks(SimServer server, LogTail log) =>
+        HoldsUncommittedRestore(server) && log.TermAt(server.Machine.Index) > server.Machine.Term;
 
     /// <summary>
     /// Starts a majority of the founders, and lets the others be away; all, where the members have changed.

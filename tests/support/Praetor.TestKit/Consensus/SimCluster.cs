@@ -190,6 +190,7 @@ internal sealed class SimCluster
         var views = _servers.Select(server =>
             server.Core is { } core
                 ? $"{server.Id}: {core.Role.Kind} term {core.Term} log ({core.Log.Previous}, {core.Log.Last}] durable {core.Log.Durable} commit {core.Commit} applied {server.Machine.Index}"
+                    + $" voters {string.Join(' ', core.Configuration.Servers.Select(static it => it.Id).Where(core.Configuration.IsVoter))}"
                 : $"{server.Id}: down"
         );
         var progress = (Leader?.Core?.Role as LeaderRole)?.Followers.Select(follower =>

@@ -29,6 +29,14 @@ public sealed class RaftSimulationTests
         Assert.True(TestSeeds.IsShifted || reports.Sum(report => report.RestoresUndone) >= 3);
     }
 
+    /// <summary>
+    /// One of three servers holds a lost restore, and the leader demotes itself. The third server restarts, and no longer
+    /// knows of a committed entry that could replace the restore. Writes stop, as documented, but every safety property holds.
+    /// </summary>
+    [Fact]
+    public void Demotion_after_a_lost_restore_loses_nothing_acknowledged() =>
+        Assert.NotEqual(0, RaftScenario.Restores(410).Acknowledged);
+
     [Fact]
     public void Two_hundred_seeds_of_power_failures_lose_nothing_acknowledged()
     {
