@@ -96,9 +96,9 @@ internal sealed class RequestPath(
                     : forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
             }
 
-            // A new leader that has not applied its whole log may still have a deleted token, and would serve a stale
-            // read from its last snapshot.
-            if (settings.Acl.Enabled || request is QueryOptions { AllowStale: true })
+            // A new leader that has not applied its whole log may have only its last snapshot. It would accept a deleted
+            // token, and would skip a write that seems to change nothing, such as the destruction of a newer session.
+            if (settings.Acl.Enabled || method.ServedBy != ServedBy.LeaderWithoutState)
             {
                 return ValueTask.FromResult<RpcResult<TReply>>(RpcError.NoLeader);
             }

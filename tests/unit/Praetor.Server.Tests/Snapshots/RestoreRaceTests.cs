@@ -130,20 +130,4 @@ public sealed class RestoreRaceTests
         Assert.Null(await server.Snapshots.RestoreAsync(new(), new MemoryStream(archive), default));
         await Task.Delay(TimeSpan.FromSeconds(3), world);
     }
-
-    /// <summary>Runs each continuation after 1 to 10,000 µs, as a busy host does. Most delays are short.</summary>
-    private sealed class RandomDelays(SimWorld world) : SynchronizationContext
-    {
-        public override void Post(SendOrPostCallback d, object? state) =>
-            world.CreateTimer(
-                _ =>
-                {
-                    SetSynchronizationContext(this);
-                    d(state);
-                },
-                state: null,
-                TimeSpan.FromMicroseconds(Math.Pow(10, 4 * world.Random.NextDouble())),
-                Timeout.InfiniteTimeSpan
-            );
-    }
 }
