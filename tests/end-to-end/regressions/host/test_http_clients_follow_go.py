@@ -25,7 +25,7 @@ AWS_CLIENTS = {"aws-join", "s3", "aws-auth-method", "aws-login", "aws-web-identi
 DOCKER_CLIENTS = {"docker-check", "registrator-docker"}
 HAVE_OWN_AUTHORIZATION = {"kubernetes-login", "kubernetes-join", "oidc-token", *AWS_CLIENTS}
 STAY_ON_THEIR_SERVER = {"vault-ca", "kubernetes-login", "oidc-token", "metrics-proxy", *AWS_CLIENTS, *API_CLIENTS}
-STAY_ON_THEIR_SERVER -= {"template-vault", "aws-join", "aws-metadata"}
+STAY_ON_THEIR_SERVER -= {"template-vault", "aws-join"}
 
 SLOW = pytest.mark.full("each feature starts its own process")
 

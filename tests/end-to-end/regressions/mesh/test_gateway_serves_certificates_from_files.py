@@ -49,7 +49,7 @@ def test_gateway_serves_certificates_from_files():
 
     blog = issue("blog")
     proxy = start_proxy(agent, "-gateway", "api", "-register", "-service", "edge", "-address", f"{agent.address}:8443")
-    wait_for_finding("the certificate shop is unusable")
+    wait_for_finding("the certificate file-system-certificate:shop is unusable")
     with pytest.raises(ConnectionRefusedError):
         fetch_certificate("blog.test")
 
@@ -63,4 +63,4 @@ def test_gateway_serves_certificates_from_files():
 
     expired = issue("shop", days=0)
     wait_until(lambda: fetch_certificate("shop.test") == expired, "the gateway serves the new file")
-    wait_for_finding("The certificate shop expired")
+    wait_for_finding("The certificate file-system-certificate:shop expired")
