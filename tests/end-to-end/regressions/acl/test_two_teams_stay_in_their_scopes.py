@@ -108,6 +108,8 @@ def add_objects(agent, admins):
         write_config_entry(agent, "service-defaults", name)
         write_config_entry(agent, "service-intentions", name, Sources=[{"Name": "db", "Action": "deny"}])
         headers = build_token_header(admins[owner]) if owner in TEAMS else agent.management_headers
+        # In its last turn, the owner may have locked a key with a session that another team may rightly destroy.
+        agent.manage("DELETE", f"/v1/kv/{owner}/?recurse")
         session = agent.put("/v1/session/create", {"LockDelay": "0s"}, headers=headers).require_ok().json["ID"]
         agent.put(f"/v1/kv/{owner}/a?acquire={session}", "x", headers=headers).require_ok()
         agent.put(f"/v1/kv/{owner}/a", f"canary-of-{owner}", headers=headers).require_ok()
