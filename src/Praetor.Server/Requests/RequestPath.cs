@@ -96,7 +96,7 @@ internal sealed class RequestPath(
                     : forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
             }
 
-            // A new leader that has not applied its whole log may have only its last snapshot. It would accept a deleted
+            // A new leader that has not applied its log may have only its last snapshot. It would accept a deleted
             // token, and would skip a write that seems to change nothing, such as the destruction of a newer session.
             if (settings.Acl.Enabled || method.ServedBy != ServedBy.LeaderWithoutState)
             {

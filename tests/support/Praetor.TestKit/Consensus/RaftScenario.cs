@@ -205,7 +205,8 @@ internal sealed class RaftScenario
         _changesMembership
         && server.Core is { } core
         && core.Configuration.IsVoter(server.Id)
-        && !CommitRule.IsMajority(core.Configuration, id => !HoldsRestoreThatLogLacks(_cluster.Find(id)!, core.Log)); // Not null: all members are simulated.
+        // Find returns a server, because all members are simulated.
+        && !CommitRule.IsMajority(core.Configuration, id => !HoldsRestoreThatLogLacks(_cluster.Find(id)!, core.Log));
 
     private bool HoldsRestoreThatLogLacks(SimServer server, LogTail log) =>
         HoldsUncommittedRestore(server) && log.TermAt(server.Machine.Index) > server.Machine.Term;

@@ -30,8 +30,9 @@ public sealed class RaftSimulationTests
     }
 
     /// <summary>
-    /// One of three servers holds a lost restore, and the leader demotes itself. The third server restarts, and no longer
-    /// knows of a committed entry that could replace the restore. Writes stop, as documented, but every safety property holds.
+    /// One of three servers holds a lost restore, and the leader demotes itself. The third server restarts, and no
+    /// longer knows of a committed entry that could replace the restore. Writes stop, as documented. The run throws if
+    /// a safety property is broken.
     /// </summary>
     [Fact]
     public void Demotion_after_a_lost_restore_loses_nothing_acknowledged() =>

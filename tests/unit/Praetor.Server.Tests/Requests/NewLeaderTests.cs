@@ -11,7 +11,7 @@ public sealed class NewLeaderTests
 {
     /// <summary>
     /// Bug, from seed 219 of the simulation <c>servers</c>: without ACLs, a restarted server ran writes as soon as it
-    /// was elected. It did not find a session that only its log had, and reported it as destroyed. The lock stayed held.
+    /// was elected. It did not find a session that only its log had, and reported it as destroyed.
     /// </summary>
     [Fact]
     public void New_leader_decides_a_write_only_when_it_has_applied_its_log() =>
