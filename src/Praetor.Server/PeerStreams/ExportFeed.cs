@@ -198,11 +198,13 @@ internal sealed class ExportFeed(string datacenter, string peer, Action<Action> 
         };
 
     /// <summary>
-    /// Also compares the index. If an instance was registered under another name meanwhile, the peer has replaced it
-    /// and needs it again.
+    /// Also compares the indexes, because a change that was undone may have reached the peer with another service. The
+    /// peer has then replaced the instance or its node, and needs them again.
     /// </summary>
     private static bool AreSame(CheckServiceNode sent, CheckServiceNode present) =>
-        sent.SameContent(present) && sent.Service?.ModifyIndex == present.Service?.ModifyIndex;
+        sent.SameContent(present)
+        && sent.Service?.ModifyIndex == present.Service?.ModifyIndex
+        && sent.Node?.ModifyIndex == present.Node?.ModifyIndex;
 
     private sealed class Subject(string url, string id)
     {

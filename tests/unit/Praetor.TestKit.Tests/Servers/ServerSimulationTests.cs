@@ -26,6 +26,13 @@ public sealed class ServerSimulationTests
     public void Peered_clusters_break_no_property_in_simulated_runs() =>
         Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 20 : 1), static seed => PeeringScenario.Run(seed));
 
+    /// <summary>
+    /// Bug: a node got an ID and lost it again. The importer received the ID with one service and kept it, because the
+    /// node's other service looked unchanged to the exporter.
+    /// </summary>
+    [Fact]
+    public void Peer_gets_a_node_again_whose_change_was_undone() => PeeringScenario.Run(6);
+
     [Fact]
     public void An_older_server_breaks_no_property_in_simulated_runs() =>
         Parallel.ForEach(TestSeeds.Range(1, Effort.IsFull ? 40 : 4), static seed => VersionScenario.Run(seed));
