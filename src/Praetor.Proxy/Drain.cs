@@ -25,7 +25,7 @@ internal sealed class Drain(IReadOnlyList<RunningProxy> proxies, IReadOnlyList<L
         var earlier = proxies
             .SelectMany(static proxy => proxy.Connections.All.Select(it => (proxy.Connections, Connection: it)))
             .ToList();
-        var (retiring, graceBegan) = (earlier.ConvertAll(static it => it.Connection), time.GetTimestamp());
+        var (retiring, graceBegan) = (ListEstablished(), time.GetTimestamp());
         foreach (var proxy in proxies)
         {
             proxy.Drain();
@@ -43,15 +43,16 @@ internal sealed class Drain(IReadOnlyList<RunningProxy> proxies, IReadOnlyList<L
             {
                 // Newly accepted connections get their own grace period, because their first request may be in flight.
                 retiring.ForEach(static it => it.Retire());
-                (retiring, graceBegan) = (
-                    [.. proxies.SelectMany(static it => it.Connections.All)],
-                    time.GetTimestamp()
-                );
+                (retiring, graceBegan) = (ListEstablished(), time.GetTimestamp());
             }
 
             await Task.Delay(Interval, time, cancellationToken);
         }
     }
+
+    /// <summary>A connection is not idle during its TLS handshake, which can take seconds on a busy host.</summary>
+    private List<Downstream> ListEstablished() =>
+        [.. proxies.SelectMany(static it => it.Connections.All).Where(static it => it.Chain is not null)];
 
     private static HashSet<EndPoint> SharedAddresses() =>
         [

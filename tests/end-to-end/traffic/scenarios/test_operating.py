@@ -116,6 +116,24 @@ def test_drain_serves_new_callers(mesh):
     assert echoes(sock), "the old process still serves its connection"
 
 
+def test_drain_serves_a_connection_whose_handshake_is_slow(mesh):
+    """Bug: the handshake counted as idle time, so the proxy closed the connection without reading its request."""
+    agent = mesh.start_agent()
+    agent.write_config("service-defaults", "api", Protocol="http")
+    api = agent.add_service("api")
+    web = api.call_as("web")
+    mesh.wait_for_outcome(web, "api")
+    with Target(api.public).connect() as slow, web.connect() as idle:
+        assert exchange(idle, encode_request()).outcome == "api", "a request succeeds before the drain"
+        api.process.popen.terminate()
+        assert closes_within(idle, mesh.wait_seconds), "the drain closes the idle connection"
+        with web.options["tls"].wrap_socket(slow) as secured:
+            assert exchange(secured, encode_request()).outcome == "api", (
+                "the first request after the handshake succeeds"
+            )
+    assert mesh.wait_for_exit(api.process) == 0
+
+
 @pytest.mark.full(reason="CI has time for only a sample of the scenarios")
 def test_output_that_is_full(mesh):
     """With a full pipe as its output, the proxy responds, follows its configuration, and exits on a signal."""
