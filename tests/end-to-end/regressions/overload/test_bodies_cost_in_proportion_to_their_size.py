@@ -3,7 +3,7 @@
 
 Each list and map in the bodies of the golden scenarios gets thousands of elements, while each text or key beside or
 above it is long. The agent has no ACLs, so that validation and the state are reached too. The measure is its
-processor time.
+processor time. A slow request is compared with smaller ones, because the time of a linear cost depends on the host.
 """
 
 import copy
@@ -42,16 +42,16 @@ def make_unique(value, n):
     return f"{value[:30]}{n}" if isinstance(value, str) else n + 1 if type(value) is int else value
 
 
-def grow(body, many, long, is_key, is_wrong):
-    body = copy.deepcopy(body)
+def grow(body, many, long, is_key, is_wrong, divisor=1):
+    body, count, text = copy.deepcopy(body), MANY // divisor, LONG[::divisor]
     items, parent = get_at(body, many), get_at(body, long[:-1])
     first = items[0] if isinstance(items, list) else next(iter(items.values()))
     more = {
-        f"n{MANY - n:04}": ({} if isinstance(first, dict) else "!") if is_wrong else make_unique(first, n)
-        for n in range(MANY)
+        f"n{count - n:04}": ({} if isinstance(first, dict) else "!") if is_wrong else make_unique(first, n)
+        for n in range(count)
     }
     items.extend(more.values()) if isinstance(items, list) else items.update(more)
-    parent[LONG if is_key else long[-1]] = parent.pop(long[-1]) if is_key else LONG
+    parent[text if is_key else long[-1]] = parent.pop(long[-1]) if is_key else text
     return body
 
 
@@ -104,7 +104,13 @@ def test_bodies_cost_in_proportion_to_their_size():
                         # Once more, without the work that earlier requests have left.
                         restart()
                         again = measure(step, large)
-                        assert again <= SECONDS_MAX, f"{name} {is_wrong} takes {again:.1f} s"
+                        restart()
+                        # Four quarters cost as much as the whole if the cost is linear, and a quarter if it is square.
+                        quarter = grow(body, many, long, is_key, is_wrong, divisor=4)
+                        parts = sum(measure(step, quarter) for _ in range(4))
+                        assert again <= max(SECONDS_MAX, 2.5 * parts), (
+                            f"{name} {is_wrong} takes {again:.2f} s, and four quarters take {parts:.2f} s"
+                        )
                         restart()
                 tried.add(name)
     assert len(tried) > 500, f"{len(tried)} shapes were tried"
