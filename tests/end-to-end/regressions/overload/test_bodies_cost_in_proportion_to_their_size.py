@@ -104,8 +104,10 @@ def test_bodies_cost_in_proportion_to_their_size():
                         # Once more, without the work that earlier requests have left.
                         restart()
                         again = measure(step, large)
+                        # The timeout cuts a longer measurement short, which would make its growth look linear.
+                        assert again <= 10 * SECONDS_MAX, f"{name} {is_wrong} takes {again:.1f} s"
                         restart()
-                        # Four quarters cost as much as the whole if the cost is linear, and a quarter if it is square.
+                        # If the cost is linear, four requests of a quarter of the size cost as much as the large one.
                         quarter = grow(body, many, long, is_key, is_wrong, divisor=4)
                         parts = sum(measure(step, quarter) for _ in range(4))
                         assert again <= max(SECONDS_MAX, 2.5 * parts), (
