@@ -77,10 +77,8 @@ public sealed class TcpClusterTests
             await WriteAsync(leader, 0, 50);
 
             // The other two are a majority: the one that is left may not have all of it yet.
-            await UntilAsync(
-                () => cluster.Members[0].Node.Applied >= leader.Node.Applied,
-                () => $"{cluster.Members[0].Node.View}"
-            );
+            var survivor = cluster.Members[1];
+            await UntilAsync(() => survivor.Node.Applied >= leader.Node.Applied, () => $"{survivor.Node.View}");
         }
 
         using (var file = disk.OpenAppend("raft/peers.json"))
@@ -185,9 +183,12 @@ internal sealed class TcpCluster(IReadOnlyList<TcpMember> members) : IAsyncDispo
         var configuration = new ServerConfiguration([.. members.Select(member => member.Server)]);
         foreach (var member in members)
         {
-            Assert.Equal(
-                ClusterChangeStatus.Done,
-                await member.Node.BootstrapAsync(configuration, CancellationToken.None)
+            var status = await member.Node.BootstrapAsync(configuration, CancellationToken.None);
+
+            // The earlier members may already have elected a leader. A member that has received its log rejects the bootstrap.
+            Assert.True(
+                status == ClusterChangeStatus.Done || (status == ClusterChangeStatus.Rejected && member != members[0]),
+                $"{member.Server.Id}: {status}"
             );
         }
 
