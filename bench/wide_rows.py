@@ -249,8 +249,8 @@ row("cli history")(lambda c: c.command("history"))
 
 @row("cli status")
 def status(c: Cluster) -> bytes:
-    # The cluster has critical checks, so the command exits with 2.
-    return c.command("status", exit_codes=(0, 2))
+    # The cluster has critical checks, so the command exits with 2. It exits with 3 until a row has updated the TTL checks.
+    return c.command("status", exit_codes=(0, 2, 3))
 
 
 @row("cli render a template once")
